@@ -5,6 +5,7 @@ mod beacon;
 mod bookings;
 mod callers;
 mod check_ins;
+mod declines;
 mod door_codes;
 mod exchanges;
 pub mod forward;
@@ -196,10 +197,9 @@ impl CommandState {
     ) -> Result<impl Future<Output = Result<Reply, Overloaded>> + Send + use<S>, Problem> {
         let Sender { actor, venues, stated } = sender.into();
 
-        // Anyone may join with any ticket, and a visitor who asks to go away must stay away. Every other visitor
-        // command proves the secret, so it counts as a heartbeat.
+        // Anyone may join with any ticket. Every other visitor command proves the secret, so it counts as a heartbeat.
         if let Actor::Visitor(ticket) = &actor
-            && !matches!(command, Command::Join { .. } | Command::Decline { go_away: true, .. })
+            && !matches!(command, Command::Join { .. })
         {
             self.writers.record_activity(opening, ticket);
         }
@@ -248,6 +248,7 @@ fn routes() -> OpenApiRouter<SharedState> {
         .merge(receipts::routes())
         .merge(beacon::routes())
         .merge(tickets::routes())
+        .merge(declines::routes())
         .merge(ticket_details::routes())
         .merge(members::routes())
         .merge(sources::routes())

@@ -26,6 +26,10 @@ impl Event {
             Self::VisitorWaitlisted(event) => each(&event.ticket),
             Self::VisitorsRequeued(event) => event.tickets().for_each(each),
             Self::TicketsAbandoned(event) => event.tickets.iter().for_each(each),
+            Self::VenueWaitStarted(event) => each(&event.ticket),
+            Self::VenueWaitStopped(event) => each(&event.ticket),
+            Self::VisitorsCalled(event) => event.called.iter().for_each(|called| each(&called.ticket)),
+            Self::CallsEnded(event) => event.calls.iter().for_each(|call| each(&call.ticket)),
             Self::VisitsEnded(VisitsEnded { visits, .. })
             | Self::TicketsRemoved(TicketsRemoved { visits, .. }) => {
                 visits.iter().for_each(|visit| each(&visit.ticket));

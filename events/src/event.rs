@@ -23,6 +23,7 @@ pub use crate::keys::*;
 pub use crate::opening::*;
 pub use crate::programme::*;
 pub use crate::tenure_records::*;
+pub use crate::venue_waits::*;
 pub use crate::waiting::*;
 
 use crate::formats::{self, LaterVersion, Version, always};
@@ -247,6 +248,10 @@ events! {
         TicketsAbandoned { 1 in format 4 },
         TicketsRemoved { 1 in format 3 },
         SourceRuled { 1 in format 3 },
+        VenueWaitStarted { 1 in format 5 },
+        VenueWaitStopped { 1 in format 5 },
+        VisitorsCalled { 1 in format 5 },
+        CallsEnded { 1 in format 5 },
     }
 
     /// Matches events for seats, holds, bookings and payments. Read these through the [ledger](crate::ledger).

@@ -16,6 +16,9 @@ pub const NEWEST: u32 = 5;
 /// The first format whose builds ask each other before they put a showing into a hall.
 pub const HALL_CHECKS: u32 = 5;
 
+/// The first format in which the writer calls the visitors who wait for a venue.
+pub const VENUE_WAITS: u32 = 5;
+
 /// The highest `max_tickets` that is supported by builds that read only formats up to 3. They would refuse the
 /// additional joins of a larger queue, and report them as violations in an audit.
 const FORMAT_3_MAX_TICKETS: u32 = 2_000_000;

@@ -419,6 +419,10 @@ pub(crate) fn for_each_entry<'a>(event: &'a Event, mut add: impl FnMut(Entry<'a>
         | Event::VisitorsRequeued(_)
         | Event::TicketsAbandoned(_)
         | Event::SourceRuled(_)
+        | Event::VenueWaitStarted(_)
+        | Event::VenueWaitStopped(_)
+        | Event::VisitorsCalled(_)
+        | Event::CallsEnded(_)
         | writer_events!() => {}
     }
 }

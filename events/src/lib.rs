@@ -26,6 +26,7 @@ pub mod state_codes;
 pub mod takings;
 mod tenure_records;
 pub mod till;
+mod venue_waits;
 pub mod venues;
 mod waiting;
 

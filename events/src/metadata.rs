@@ -13,8 +13,8 @@ use serde::{Deserialize, Deserializer, Serialize};
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Metadata {
-    /// The venue that a visitor came for (`VisitorEntered`) or waits for (`VisitorsRequeued`), as one of the opening's
-    /// showings spells it.
+    /// The venue that a visitor came for (`VisitorEntered`), as one of the opening's showings spells it. In logs before
+    /// 0.10.0, also the venue that they wait for (`VisitorsRequeued`).
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "if_known")]
     pub venue: Option<String>,
     /// How staff took a payment (`BookingConfirmed`, `BookingPaid`, `RefundDue`), settled an exchange's difference

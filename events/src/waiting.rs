@@ -66,7 +66,7 @@ pub struct TicketMoved {
     /// The transferred number, or `None` in the lobby.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub number: Option<u32>,
-    /// The new ticket's state.
+    /// The new ticket's state. It is away only if the visitor waits for a venue.
     pub state: TicketState,
     /// The keyed hash of the person's identity.
     pub subject: Hash,

@@ -170,6 +170,10 @@ pub(crate) fn for_each_ticket_detail(event: &Event, mut visit_ticket: impl FnMut
                 );
             }
         }
+        Event::VenueWaitStarted(_)
+        | Event::VenueWaitStopped(_)
+        | Event::VisitorsCalled(_)
+        | Event::CallsEnded(_) => {}
         Event::VisitorsRequeued(_) => {
             event.tickets(|ticket| visit_ticket(ticket, HistoryDetails::with_state(TicketState::Waiting)));
         }

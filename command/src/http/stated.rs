@@ -7,7 +7,7 @@ use axum::http::request::Parts;
 use usher_events::metadata::Metadata;
 
 /// The longest query string whose statements count. It bounds the writer's work, and any venue's name fits.
-const MAX_QUERY_BYTES: usize = 4 * 1024;
+pub(super) const MAX_QUERY_BYTES: usize = 4 * 1024;
 
 /// Describes the query parameter `method`, which [`Stated`] reads.
 #[derive(utoipa::IntoParams)]

@@ -8,6 +8,7 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Json, Path};
+use usher_opening::{OpenCall, WaitsFor};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -33,7 +34,7 @@ struct TicketDetailsBody {
     claim: Option<SecretString>,
 }
 
-/// A queue ticket's missed turns, owner and last moment to hold.
+/// A queue ticket's missed turns, owner, last moment to hold, and wait for a venue.
 #[derive(Serialize, ToSchema)]
 struct TicketDetails {
     /// The turns that the visitor has missed while keeping this place, on any device. Once it reaches the policy's
@@ -49,11 +50,19 @@ struct TicketDetails {
     #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = DateTime, required = false, example = "2026-03-01T11:14:32Z")]
     hold_by: Option<Timestamp>,
+    /// What the visitor waits for, while they wait for a venue or are called.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    waits_for: Option<WaitsFor>,
+    /// The seats that are set aside for the visitor, from their call until their first hold or the end of their turn.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    call: Option<OpenCall>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
 }
 
-/// Get a queue ticket's missed turns and last moment to hold, and check whose it is.
+/// Get a queue ticket's missed turns, last moment to hold and wait for a venue, and check whose it is.
 ///
 /// A device may have slept through a turn, or have stored another member's secret. The request changes nothing, is not
 /// a heartbeat, and works in every state. It is a POST because the opening's writer answers it.
@@ -91,7 +100,9 @@ async fn get_ticket_details(
         let same_person = subject.and_then(|subject| opening.is_ticket_of(&ticket, &subject));
         let missed = opening.missed_turns(&ticket)?;
         let hold_by = opening.hold_by(&ticket);
-        Ok(TicketDetails { missed, same_person, hold_by, as_of: AsOf::default() })
+        let waits_for = opening.waits_for(&ticket);
+        let call = opening.open_call(&ticket);
+        Ok(TicketDetails { missed, same_person, hold_by, waits_for, call, as_of: AsOf::default() })
     });
     let (details, as_of) = state.read(&opening, read).await?;
     Ok(no_store_response(&TicketDetails { as_of, ..details })?)

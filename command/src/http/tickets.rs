@@ -9,7 +9,7 @@ use usher_events::event::TicketState;
 use usher_events::ids::{Actor, OpeningId, ShowingId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
-use usher_http::body::{Json, Path, Query};
+use usher_http::body::{Json, Path};
 use usher_http::problem::Problem;
 use usher_opening::{Command, CommandResult, Refusal};
 use utoipa_axum::router::OpenApiRouter;
@@ -29,7 +29,6 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
         .routes(routes!(join, leave_queue))
         .routes(routes!(join_waitlist))
-        .routes(routes!(decline_admission))
         .routes(routes!(send_heartbeat))
         .routes(routes!(list_showings))
         .routes(routes!(enter_seat_window, leave_seat_window))
@@ -157,8 +156,8 @@ async fn leave_queue(
 /// webhook `visitor.admitted` is sent, and they have the policy's `waitlist_enter_within_s` to enter. A visitor who
 /// is admitted or inside and finds no seats returns to their place on the waitlist.
 ///
-/// While the sale is `wide` (see `GET .../venues`), the waitlist takes at most a tenth of `capacity`. Decline with
-/// `away=true` instead.
+/// While the sale is `wide` (see `GET .../venues`), the waitlist takes at most a tenth of `capacity`. Wait for a
+/// venue instead, with `DELETE .../admission?away=true&venue=NAME`.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/tickets/{ticket}/waitlist", tag = "queue",
     security(("visitor" = [])),
@@ -166,7 +165,7 @@ async fn leave_queue(
     request_body = EmptyBody,
     responses(
         (status = 201, description = "On the waitlist", body = TicketResponse),
-        (status = 200, description = "Already on the waitlist"),
+        (status = 200, description = "Already on the waitlist, or waiting for a venue"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
         (status = 409, description = "Problem `no-waitlist` with a reason: off, seats-left or not-waiting; \
             `wrong-state`"),
@@ -182,48 +181,6 @@ async fn join_waitlist(
     state.decide(opening, None, actor, Command::JoinWaitlist { ticket }).await
 }
 
-/// Parameters of a decline.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
-struct DeclineParams {
-    /// `true`: in a wide sale, also mark the visitor away until their next heartbeat
-    away: Option<bool>,
-}
-
-/// Decline an admission, and keep the place in the queue.
-///
-/// Under `only_while_seats_last`, a visitor who is admitted or inside and has held no seats can wait for other ones.
-/// They keep their number and their place on the waitlist, and no miss is counted. Admissions skip them until a seat
-/// is free that was not free when they declined.
-///
-/// While the sale is `wide` (see `GET .../venues`), that seat is probably at another venue. With `away=true`, the visitor
-/// is then also marked away, unless they are on the waitlist. If the response says `away`, stop the heartbeats until
-/// their venue has seats. This request does not count as a heartbeat, so a retry leaves them away.
-#[utoipa::path(
-    delete, path = "/v1/openings/{opening}/tickets/{ticket}/admission", tag = "queue",
-    security(("visitor" = [])),
-    params(("opening" = String, Path), ("ticket" = String, Path), DeclineParams,
-        ("venue" = Option<String>, Query, description = "The venue that the visitor waits for. It is recorded for \
-            reports, and decides nothing. A name that is not one of the opening's venues is ignored")),
-    responses(
-        (status = 200, description = "Declined, now or earlier; returns the current ticket", body = TicketResponse),
-        (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
-        (status = 409, description = "Problem `cannot-decline` with a reason: off, not-admitted or held-seats; \
-            `wrong-state`"),
-        (status = 410, description = "Problem `gone`: the ticket is done, left or spent")
-    )
-)]
-async fn decline_admission(
-    State(state): State<SharedState>,
-    Path((opening, ticket)): Path<(OpeningId, Ticket)>,
-    TicketOwner(actor): TicketOwner,
-    Query(DeclineParams { away }): Query<DeclineParams>,
-    stated: Stated,
-) -> Result<Response, Problem> {
-    let command = Command::Decline { ticket, go_away: away == Some(true) };
-    response::created_as_ok(state.decide(opening, None, Sender::from(actor).stating(stated), command).await)
-}
-
 /// Send a heartbeat.
 ///
 /// Send the next one after `next_in_s` seconds; the interval grows with the distance from the front. After three
@@ -231,7 +188,7 @@ async fn decline_admission(
 /// skipped for admission, but keeping their place. An away visitor returns to that place shortly after a heartbeat,
 /// whose response still says `away` and gives a short interval.
 ///
-/// Joining, and every command with the visitor's secret except a request for a receipt or to go away, also count as
+/// Joining, and every command with the visitor's secret except a request for a receipt or for details, also count as
 /// heartbeats. A heartbeat is not a command: it needs no idempotency key and is safe to repeat.
 #[utoipa::path(
     post, path = "/v1/openings/{opening}/tickets/{ticket}/presence", operation_id = "presence", tag = "queue",

@@ -1,6 +1,5 @@
 //! How full an opening is, readable without querying its writer.
 
-use usher_events::event::TicketState;
 use usher_events::states::OpeningState;
 use usher_opening::Opening;
 
@@ -13,7 +12,7 @@ pub struct OpeningLoad {
     pub tickets: u32,
     /// Visitors who have a number and are present.
     pub waiting: u32,
-    /// Visitors who are admitted or inside.
+    /// Visitors who count against the seat window's capacity.
     pub occupied: u32,
     /// The policy's seat window capacity.
     pub capacity: u32,
@@ -29,7 +28,7 @@ impl OpeningLoad {
             state: opening.state(),
             tickets: u32::try_from(queue.len()).unwrap_or(u32::MAX),
             waiting: queue.present(),
-            occupied: queue.count(TicketState::Admitted) + queue.count(TicketState::Inside),
+            occupied: queue.window_occupancy(),
             capacity: policy.capacity,
             admissions_per_minute: policy.admissions_per_minute,
         }

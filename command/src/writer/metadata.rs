@@ -11,7 +11,7 @@ pub(super) fn to_record(request: &Request, opening: &Opening, event: &Event) -> 
     let Request { stated, actor, .. } = request;
     let mut recorded = Metadata::default();
 
-    if matches!(event, Event::VisitorEntered(_) | Event::VisitorsRequeued(_)) {
+    if matches!(event, Event::VisitorEntered(_)) {
         let venue = stated.venue.as_deref().and_then(|name| opening.venue_named(name));
         recorded.venue = venue.map(str::to_owned);
     }

@@ -115,7 +115,7 @@ fn check_no_duplicate_effects(valid: &[ValidRecord<'_>]) -> Result<(), String> {
         // A visitor who declined can be admitted again, and may enter, decline or leave once in each turn.
         if let Event::VisitorsAdmitted(event) = &*record.event {
             for ticket in event.admitted.iter().map(|admitted| admitted.ticket) {
-                let decline = Command::Decline { ticket, go_away: false };
+                let decline = Command::Decline { ticket };
                 for command in [Command::Enter { ticket }, decline, Command::LeaveWindow { ticket }] {
                     seen.remove(&command.own_id(&command.digest(&opening())).unwrap());
                 }

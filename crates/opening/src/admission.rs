@@ -6,7 +6,7 @@ mod state;
 mod visits;
 mod wide_sale;
 
-use usher_events::event::{AdmissionsExpired, VisitorsAdmitted};
+use usher_events::event::{AdmissionsExpired, CallOutcome, VisitorsAdmitted};
 use usher_events::ids::AdmissionId;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
@@ -18,12 +18,15 @@ use crate::{ApplyError, Decision, MAX_MEMBERS, Opening, Refusal};
 
 impl Opening {
     fn free_window_capacity(&self) -> u32 {
-        self.policy.capacity.saturating_sub(self.queue.admitted_or_inside_count())
+        self.policy.capacity.saturating_sub(self.queue.window_occupancy())
     }
 
-    /// How many visitors are admitted or inside without a hold. Each is assumed to take one seat.
+    /// How many visitors are admitted or inside without a hold. Each is assumed to take one seat. Called visitors do
+    /// not count, because their seats are set aside.
     pub(crate) fn choosing_count(&self) -> usize {
-        self.queue.admitted_or_inside_count().saturating_sub(self.customers.holding_count()) as usize
+        let without_hold =
+            self.queue.admitted_or_inside_count().saturating_sub(self.customers.holding_count());
+        (without_hold as usize).saturating_sub(self.calls.count())
     }
 
     /// How many more visitors, up to `max`, can be admitted before the seats on offer run out. Returns `max` if the
@@ -113,6 +116,14 @@ impl Opening {
     pub(crate) fn apply_admissions_started(&mut self, state: OpeningState, at: Timestamp) {
         self.lifecycle.set_state(state, at);
         self.admissions.apply_started(at);
+        self.calls.end_pause(at);
+    }
+
+    pub(crate) fn apply_admissions_expired(&mut self, event: &AdmissionsExpired) -> Result<(), ApplyError> {
+        for ticket in event.away.iter().chain(&event.spent) {
+            self.end_venue_wait(ticket, CallOutcome::Missed);
+        }
+        self.queue.apply_missed_admissions(event)
     }
 
     pub(crate) fn apply_admitted(&mut self, event: &VisitorsAdmitted) -> Result<(), ApplyError> {

@@ -2,6 +2,7 @@
 //!
 //! The search is pure and deterministic. Events list the chosen seats, so replay never repeats it.
 
+mod fit;
 mod free;
 mod geometry;
 mod request;
@@ -17,6 +18,7 @@ pub use rules::SeatRule;
 
 use crate::indexes::SeatIndex;
 
+pub(super) use fit::{SeatDemand, SeatSupply};
 pub(super) use free::FreeSeats;
 pub(super) use geometry::SeatGeometry;
 pub(super) use rules::SeatRules;

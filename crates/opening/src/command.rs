@@ -8,7 +8,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::Serialize;
-use usher_events::event::{Beacon, BeaconValue, ExchangeLink, ExchangeOrder, SeatRefusals, SourceRule};
+use usher_events::event::{
+    Beacon, BeaconValue, ExchangeLink, ExchangeOrder, Party, SeatRefusals, SourceRule,
+};
 use usher_events::halls::{HallFacts, ShownName};
 use usher_events::ids::{
     Actor, AdmissionId, BookingId, CheckInId, CommandId, ExtensionId, Hash, HoldId, OpeningId, PaymentId,
@@ -211,12 +213,11 @@ pub enum Command {
     /// Joins the waitlist, which keeps the visitor present without heartbeats.
     JoinWaitlist { ticket: Ticket },
     /// Declines an admission. The visitor keeps their number, and is skipped until other seats are free.
-    Decline {
-        ticket: Ticket,
-        /// Whether a wide sale then marks the visitor away. See [`Opening::follow_up`](super::Opening::follow_up).
-        #[serde(skip)]
-        go_away: bool,
-    },
+    Decline { ticket: Ticket },
+    /// Declines an admission, and waits to be called when `venue` has seats for `party`.
+    WaitForVenue { ticket: Ticket, venue: String, party: Party },
+    /// Stops waiting for a venue, and returns to the ordinary queue.
+    StopWaiting { ticket: Ticket },
     /// Removes a queue ticket.
     Remove { ticket: Ticket, reason: String },
     /// Removes a source's queue tickets that have no entry claim, or all of them if `signed_in` is set.
@@ -350,6 +351,12 @@ pub enum Command {
     Open,
     /// Timer: admits waiting visitors while the seat window has spare capacity.
     AdmitNext,
+    /// Timer: calls visitors who wait for a venue, and sets seats aside for them.
+    CallVisitors,
+    /// Timer: withdraws the calls whose seats are gone.
+    WithdrawCalls,
+    /// Timer: records the outcomes of the calls that other events have ended.
+    ReportCalls,
     /// Timer: expires the admissions of visitors who did not enter in time.
     ExpireAdmissions,
     /// Timer: ends visits that reached their deadline.

@@ -1,6 +1,6 @@
 //! Dispatches each event to the parts that it changes.
 
-use usher_events::event::{Event, OpeningOpened, OpeningResumed};
+use usher_events::event::{Event, OpeningOpened, OpeningResumed, TicketState};
 use usher_events::states::{HoldState, OpeningState};
 
 use crate::sales::Repayer;
@@ -14,7 +14,8 @@ impl Opening {
 
         envelope.event.parts().try_for_each(|event| self.dispatch_event(&event, envelope))?;
 
-        self.update_halls(&envelope.event);
+        let changes = self.inventory.take_changes();
+        self.update_halls(&envelope.event, &changes);
         self.update_offers(&envelope.event);
         self.returns.update_pending(
             envelope.event.at(),
@@ -22,6 +23,7 @@ impl Opening {
             &self.policy,
             self.lifecycle.is_closed(),
         );
+        self.update_calls(&envelope.event, &changes);
         Ok(())
     }
 
@@ -60,7 +62,7 @@ impl Opening {
             Event::LobbyClosed(event) => self.lobby_closed(event),
             Event::DrawHeld(event) => self.draw_held(event, envelope.numbering.as_deref()),
             Event::VisitorsAdmitted(event) => self.apply_admitted(event)?,
-            Event::AdmissionsExpired(event) => self.queue.apply_missed_admissions(event)?,
+            Event::AdmissionsExpired(event) => self.apply_admissions_expired(event)?,
             Event::VisitorsWentAway(event) => self.queue.apply_went_away(event)?,
             Event::VisitorsReturned(event) => self.queue.apply_returned(&event.tickets)?,
             Event::VisitorEntered(event) => self.apply_entered(event)?,
@@ -71,7 +73,15 @@ impl Opening {
             }
             Event::VisitorWaitlisted(event) => self.queue.apply_waitlisted(&event.ticket)?,
             Event::VisitorsRequeued(event) => self.apply_requeued(event)?,
-            Event::TicketsAbandoned(event) => self.queue.apply_spent(&event.tickets)?,
+            Event::TicketsAbandoned(event) => {
+                for ticket in &event.tickets {
+                    self.apply_visit_ended(*ticket, TicketState::Spent, &[])?;
+                }
+            }
+            Event::VenueWaitStarted(event) => self.apply_wait_started(event)?,
+            Event::VenueWaitStopped(event) => self.apply_wait_stopped(event)?,
+            Event::VisitorsCalled(event) => self.apply_called(event)?,
+            Event::CallsEnded(event) => self.apply_calls_ended(event)?,
             Event::TicketsRemoved(event) => self.apply_tickets_removed(event)?,
             Event::SourceRuled(event) => self.queue.apply_source_rule(event),
             Event::SeatsBlocked(event) => self.apply_seats_blocked(event)?,

@@ -11,6 +11,7 @@ use usher_events::venues::showings_in;
 
 pub(crate) use self::stated::StatedHalls;
 pub(crate) use self::statement::Statement;
+use crate::inventory::SeatChanges;
 use crate::{Decision, Opening, Refusal, Request};
 
 impl Opening {
@@ -46,10 +47,10 @@ impl Opening {
     // --- applying events ---
 
     /// After each event, applies its facts, and finds the showings whose seats contradict the facts.
-    pub(crate) fn update_halls(&mut self, event: &Event) {
+    pub(crate) fn update_halls(&mut self, event: &Event, changes: &SeatChanges) {
         self.calendar.apply(event, &self.inventory);
 
-        let mut changed = self.inventory.take_changed_showings();
+        let mut changed = Vec::from_iter(changes.net_freed.iter().map(|(at, _)| *at));
         if let Some(facts) = event.hall_facts() {
             for (hall, repaired) in self.stated.apply(facts, self.inventory.halls()) {
                 for at in self.calendar.showings_in(&hall) {

@@ -40,8 +40,8 @@ impl Opening {
     /// Holds `seats` for `ticket`, all or none.
     ///
     /// Refuses if the visitor is not inside the seat window, a seat is not free (all such seats are listed),
-    /// a seating rule is broken, or the policy's limit is exceeded. The venue's own ticket needs no visit and
-    /// has no limit. A sales channel needs no visit either, but must not jump the queue.
+    /// a seating rule is broken, a called visitor would lack seats, or the policy's limit is exceeded. The venue's own
+    /// ticket needs no visit and has no limit. A sales channel needs no visit either, but must not jump the queue.
     pub(crate) fn hold(
         &self,
         now: Timestamp,
@@ -59,6 +59,7 @@ impl Opening {
         let fares = self.inventory.fares(at, &indexes, ticket_types, None)?;
         let rules = self.inventory.rules_for(at, ticket, now, &self.policy);
         self.inventory.check_seats(at, rules, &[], &indexes, wheelchair)?;
+        self.check_keeps_set_aside(now, &ticket, at, &[], &indexes)?;
         Ok(self.accept_hold(now, hold, ticket, showing, seats.to_vec(), fares))
     }
 
@@ -83,6 +84,7 @@ impl Opening {
 
         let (at, indexes) =
             self.inventory.choose_best(showing, best, ticket_types, ticket, now, &self.policy)?;
+        self.check_keeps_set_aside(now, &ticket, at, &[], &indexes)?;
         let seats = self.inventory.seat_ids(at, &indexes);
 
         let ticket_types = seats.iter().cloned().zip(ticket_types.iter().cloned()).collect();
@@ -221,6 +223,7 @@ impl Opening {
         if !has_same_seats {
             let rules = self.inventory.rules_for(at, ticket, now, &self.policy);
             self.inventory.check_seats(at, rules, held, &indexes, wheelchair)?;
+            self.check_keeps_set_aside(now, &ticket, at, held, &indexes)?;
         }
 
         let freed = self.inventory.seat_ids(at, &released_seats);

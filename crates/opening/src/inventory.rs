@@ -9,6 +9,7 @@ mod freed;
 mod hall;
 mod reseating;
 mod seat_rules;
+mod set_aside;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -31,7 +32,7 @@ pub(crate) use self::blocking::SaleStart;
 use self::freed::FreedSeats;
 pub use self::hall::{Hall, NamedSeats};
 pub(crate) use self::reseating::Reseating;
-use crate::choosing::Vacancy;
+use crate::choosing::{SeatDemand, Vacancy};
 use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::schedule::checks::{check_plan, check_plan_limits, check_showing_limits};
 use crate::{ApplyError, CommandResult, Decision, Refusal};
@@ -51,9 +52,18 @@ pub(crate) struct Inventory {
     sold_later: BTreeMap<SaleStart, Vec<SeatIndex>>,
     #[serde(with = "crate::as_pairs")]
     block_reasons: BlockReasons,
-    /// The showings whose seats the current event has changed.
     #[serde(skip)]
-    changed: Vec<ShowingIndex>,
+    changes: SeatChanges,
+}
+
+/// What the current event has done to the seats.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct SeatChanges {
+    /// The showings whose seats changed, each with the change in its number of free seats.
+    pub(crate) net_freed: Vec<(ShowingIndex, isize)>,
+    /// The showings that offer something new without freeing a seat: they were added, reinstated or moved, or their
+    /// house seats were released.
+    pub(crate) renewed: Vec<ShowingIndex>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -62,11 +72,18 @@ struct ShowingSeats {
     states: Vec<SeatState>,
     /// The index of free seats. It is copied on write, because searches for alternative seats share it.
     vacancy: Arc<Vacancy>,
+    /// How many of the free seats are promised to called visitors.
+    set_aside: SeatDemand,
 }
 
 impl ShowingSeats {
     fn new(showing: &Showing, hall: &Hall) -> Self {
-        Self { showing: showing.clone(), states: hall.initial_states(), vacancy: Arc::clone(&hall.vacancy) }
+        Self {
+            showing: showing.clone(),
+            states: hall.initial_states(),
+            vacancy: Arc::clone(&hall.vacancy),
+            set_aside: SeatDemand::default(),
+        }
     }
 }
 
@@ -243,7 +260,7 @@ impl Inventory {
 
     // --- applying events ---
 
-    fn resolve_showing(&self, showing: &ShowingId) -> Result<ShowingIndex, ApplyError> {
+    pub(crate) fn resolve_showing(&self, showing: &ShowingId) -> Result<ShowingIndex, ApplyError> {
         self.find(showing).ok_or_else(|| ApplyError::Showing(showing.clone()))
     }
 
@@ -271,6 +288,7 @@ impl Inventory {
         self.schedule_delayed_seats(at, &hall, |_| true);
         self.by_id.insert(showing.showing.clone(), at);
         self.showings.push(ShowingSeats::new(showing, &hall));
+        self.changes.renewed.push(at);
         self.update_availability(at, policy);
         Ok(())
     }
@@ -279,13 +297,17 @@ impl Inventory {
     pub(crate) fn showing_changed(&mut self, showing: &Showing) -> Result<Option<ShowingIndex>, ApplyError> {
         let at = self.resolve_showing(&showing.showing)?;
         let before = std::mem::replace(&mut self.showings[at.position()].showing, showing.clone());
+        let is_moved = showing.starts_at != before.starts_at || showing.venue != before.venue;
+        if is_moved || before.cancelled && !showing.cancelled {
+            self.changes.renewed.push(at);
+        }
         self.invalidate_availability();
         Ok((showing.cancelled && !before.cancelled).then_some(at))
     }
 
-    /// Returns the showings whose seats have changed since the last call.
-    pub(crate) fn take_changed_showings(&mut self) -> Vec<ShowingIndex> {
-        std::mem::take(&mut self.changed)
+    /// Returns the changes since the last call.
+    pub(crate) fn take_changes(&mut self) -> SeatChanges {
+        std::mem::take(&mut self.changes)
     }
 
     pub(crate) fn set_seat_states(
@@ -295,15 +317,18 @@ impl Inventory {
         state: SeatState,
         policy: &Policy,
     ) {
-        let ShowingSeats { showing, states, vacancy } = &mut self.showings[at.position()];
+        let ShowingSeats { showing, states, vacancy, .. } = &mut self.showings[at.position()];
         let Some(hall) = self.halls.get(&showing.plan) else { return };
+        let mut net_freed = 0;
         for seat in seats {
-            states[seat.position()] = state;
-            self.freed.set_free((at, *seat), state == SeatState::Free);
+            let before = std::mem::replace(&mut states[seat.position()], state);
+            net_freed += isize::from(state == SeatState::Free) - isize::from(before == SeatState::Free);
+            self.freed.set_free((at, Some(*seat)), state == SeatState::Free);
             self.block_reasons.remove(&(at, *seat));
         }
-        if !self.changed.contains(&at) {
-            self.changed.push(at);
+        match self.changes.net_freed.iter_mut().find(|(showing, _)| *showing == at) {
+            Some((_, total)) => *total += net_freed,
+            None => self.changes.net_freed.push((at, net_freed)),
         }
         Vacancy::set_free(vacancy, &hall.floor, seats, state == SeatState::Free);
         self.update_availability(at, policy);

@@ -59,7 +59,7 @@ impl Joiner {
 impl Opening {
     /// The state of a queue ticket. Refuses one that is unknown or has ended.
     pub fn live_ticket_state(&self, ticket: &Ticket) -> Result<TicketState, Refusal> {
-        match self.queue.require(ticket)?.state {
+        match self.queue.visible_state(self.queue.find(ticket).ok_or(Refusal::UnknownTicket)?) {
             state if state.is_final() => Err(Refusal::Gone { state }),
             state => Ok(state),
         }
@@ -121,6 +121,7 @@ impl Opening {
             state if state.is_final() => Err(Refusal::Gone { state }),
             _ if self.lifecycle.is_closed() => Err(Refusal::WrongState { state: self.state() }),
             TicketState::Waiting if self.queue.is_waitlisted_at(at) => Ok(Decision::Repeated),
+            _ if self.queue.waits_for_venue(at) => Ok(Decision::Repeated),
             _ if self.policy.waitlist_enter_within_s.is_none() => refused("off"),
             TicketState::Waiting if self.has_spare_seat(now) && !self.is_skipped(at, now) => {
                 refused("seats-left")

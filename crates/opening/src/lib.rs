@@ -34,6 +34,7 @@ mod showings;
 #[cfg(test)]
 pub(crate) mod tests;
 mod timers;
+mod venue_waits;
 mod venues;
 
 use std::sync::Arc;
@@ -59,6 +60,7 @@ pub use sales::{ExchangeQuote, ExchangeRequest};
 pub use schedule::GateFlags;
 pub use showings::{ShowingBatch, ShowingChange, ShowingPatch};
 pub use timers::DueTimer;
+pub use venue_waits::{OpenCall, WaitsFor};
 
 use admission::{Admissions, Visits};
 use bookings::{Bookings, Cancellation};
@@ -72,10 +74,11 @@ use occupancy::HallCalendar;
 use sales::{PaymentReport, Settlements};
 use schedule::Lifecycle;
 use showings::ReturnedSeats;
+use venue_waits::{Calls, VenueQueues};
 
 /// Snapshot version. Increment it when `fold` or the serialised layout changes. Snapshots of other versions are
 /// ignored.
-pub const VERSION: u32 = 11;
+pub const VERSION: u32 = 12;
 
 /// The maximum number of items, such as tickets or seats, that one event lists.
 pub const MAX_MEMBERS: usize = 4_096;
@@ -148,6 +151,8 @@ pub struct Opening {
     subjects: Subjects,
     admissions: Admissions,
     visits: Visits,
+    venue_queues: VenueQueues,
+    calls: Calls,
     inventory: Inventory,
     calendar: HallCalendar,
     stated: StatedHalls,
@@ -271,8 +276,11 @@ impl Opening {
             }
             Command::Join { ticket, joiner } => self.join(now, *ticket, joiner),
             Command::JoinWaitlist { ticket } => self.join_waitlist(now, *ticket),
-            Command::Decline { ticket, go_away: false } => self.decline(now, *ticket),
-            Command::Decline { ticket, go_away: true } => self.decline_to_go_away(now, *ticket),
+            Command::Decline { ticket } => self.decline(now, *ticket),
+            Command::WaitForVenue { ticket, venue, party } => {
+                self.wait_for_venue(now, *ticket, venue, *party)
+            }
+            Command::StopWaiting { ticket } => self.stop_waiting(now, *ticket),
             Command::Remove { ticket, reason } => self.remove_ticket(now, *ticket, reason),
             Command::RemoveSource { source, signed_in, reason } => {
                 self.remove_source(now, *source, *signed_in, reason)
@@ -365,6 +373,9 @@ impl Opening {
             Command::InheritNames { names } => Ok(Self::inherit_names(now, names)),
             Command::StartPhase => self.start_phase(now),
             Command::AdmitNext => self.admit_next(now),
+            Command::CallVisitors => self.call_visitors(now),
+            Command::WithdrawCalls => self.withdraw_calls(now),
+            Command::ReportCalls => self.report_calls(now),
             Command::Requeue => self.requeue_expired_turns(now),
             Command::EndAbandoned { source } => self.end_abandoned(now, *source),
             Command::ExpireAdmissions => self.expire_admissions(now),

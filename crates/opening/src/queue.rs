@@ -68,6 +68,10 @@ pub struct Queue {
     saw_seats_run_out: BTreeSet<TicketIndex>,
     /// Tickets that an operator removed.
     removed: IndexSet,
+    /// The away tickets whose visitors wait for a venue. Heartbeats do not bring them back.
+    venue_waits: IndexSet,
+    /// The admitted tickets whose visitors were called for a venue. They take no room in the seat window yet.
+    called: IndexSet,
 }
 
 /// The serialised queue. The lookup table is rebuilt on loading.
@@ -89,6 +93,8 @@ struct QueueSnapshot {
     skips: Skips,
     saw_seats_run_out: BTreeSet<TicketIndex>,
     removed: IndexSet,
+    venue_waits: IndexSet,
+    called: IndexSet,
 }
 
 impl From<QueueSnapshot> for Queue {
@@ -111,6 +117,8 @@ impl From<QueueSnapshot> for Queue {
             skips: snapshot.skips,
             saw_seats_run_out: snapshot.saw_seats_run_out,
             removed: snapshot.removed,
+            venue_waits: snapshot.venue_waits,
+            called: snapshot.called,
         }
     }
 }
@@ -142,10 +150,16 @@ impl Queue {
         self.present.len()
     }
 
-    /// A ticket's state and number.
+    /// A ticket's state, as its visitor sees it, and its number.
     pub fn ticket(&self, ticket: &Ticket) -> Option<(TicketState, Option<u32>)> {
-        let entry = self.get(ticket)?;
-        Some((entry.state, (entry.number > 0).then_some(entry.number)))
+        let at = self.find(ticket)?;
+        let number = self.entry(at).number;
+        Some((self.visible_state(at), (number > 0).then_some(number)))
+    }
+
+    /// The state that a visitor is told. One who waits for a venue counts as away, but need not come back.
+    pub(crate) fn visible_state(&self, at: TicketIndex) -> TicketState {
+        if self.waits_for_venue(at) { TicketState::Waiting } else { self.entries.states[at.position()] }
     }
 
     /// A ticket's index in joining order, which never changes.
@@ -164,13 +178,13 @@ impl Queue {
     }
 
     fn status_at(&self, at: TicketIndex, ticket: &Ticket) -> TicketSnapshot {
-        let Entry { number, state, .. } = self.entry(at);
+        let state = self.visible_state(at);
         TicketSnapshot {
             index: at.into(),
             ticket: *ticket,
-            number,
+            number: self.entry(at).number,
             state,
-            waitlisted: state == TicketState::Waiting && self.is_waitlisted_at(at),
+            waitlisted: state == TicketState::Waiting && self.needs_no_heartbeats(at),
         }
     }
 
@@ -214,6 +228,11 @@ impl Queue {
         *self.tickets.at(at.into())
     }
 
+    /// The ticket that has `number` now, which must have been assigned.
+    pub(crate) fn ticket_with_number(&self, number: u32) -> Ticket {
+        self.ticket_at(self.by_number.ticket_index(number))
+    }
+
     pub(crate) fn sources(&self) -> &Sources {
         &self.sources
     }
@@ -237,6 +256,14 @@ impl Queue {
 
     pub(crate) fn is_waitlisted_at(&self, at: TicketIndex) -> bool {
         self.waitlist.contains(at.into())
+    }
+
+    pub(crate) fn waits_for_venue(&self, at: TicketIndex) -> bool {
+        self.venue_waits.contains(at.into())
+    }
+
+    fn needs_no_heartbeats(&self, at: TicketIndex) -> bool {
+        self.is_waitlisted_at(at) || self.waits_for_venue(at)
     }
 
     pub(crate) fn is_waitlisted(&self, ticket: &Ticket) -> bool {
@@ -266,9 +293,13 @@ impl Queue {
         DrawTickets::new(self.tickets.clone(), self.cohort.clone())
     }
 
-    /// The number of visitors who count against the seat window's capacity.
     pub(crate) fn admitted_or_inside_count(&self) -> u32 {
         self.count(TicketState::Admitted) + self.count(TicketState::Inside)
+    }
+
+    /// The number of visitors who count against the seat window's capacity.
+    pub fn window_occupancy(&self) -> u32 {
+        self.admitted_or_inside_count() - self.called.len()
     }
 
     /// Whether [`Self::next_to_admit`] would find anybody.
@@ -291,7 +322,7 @@ impl Queue {
     }
 
     /// The tickets at `indexes` whose state satisfies `matches`, without duplicates and up to the limit of
-    /// one event. Unknown indexes and tickets on the waitlist are skipped.
+    /// one event. Unknown indexes and tickets that need no heartbeats are skipped.
     pub(crate) fn select_presence_tracked_tickets(
         &self,
         indexes: &[u32],
@@ -300,7 +331,7 @@ impl Queue {
         let indexes: BTreeSet<TicketIndex> = indexes.iter().copied().map(TicketIndex::from).collect();
         let is_wanted = |at: &TicketIndex| {
             self.entries.states.get(at.position()).copied().is_some_and(&matches)
-                && !self.is_waitlisted_at(*at)
+                && !self.needs_no_heartbeats(*at)
         };
         indexes.into_iter().filter(is_wanted).take(MAX_MEMBERS).map(|at| self.ticket_at(at)).collect()
     }
@@ -313,10 +344,12 @@ impl Queue {
         self.leaving.first().map(|(leave_by, _)| *leave_by)
     }
 
-    /// When the visits of everyone who is admitted or inside will have ended.
+    /// When the visits of everyone who is admitted or inside will have ended, except for called visitors who have not
+    /// entered.
     pub(crate) fn last_visit_end(&self, stay_for_s: u32) -> Option<Timestamp> {
         let inside = self.leaving.last().map(|(leave_by, _)| *leave_by);
-        inside.max(self.entering.last().map(|(enter_by, _)| enter_by.plus_s(stay_for_s)))
+        let admitted = self.entering.iter().rfind(|(_, at)| !self.called.contains((*at).into()));
+        inside.max(admitted.map(|(enter_by, _)| enter_by.plus_s(stay_for_s)))
     }
 
     /// The admitted tickets that did not enter in time.

@@ -169,7 +169,7 @@ pub enum Refusal {
     TooManySeats { max_seats: u32, held: u32, booked: u32 },
     #[error("the deadline for new holds has passed; existing holds remain valid")]
     TooLateToHold { until: Timestamp },
-    #[error("the limit of seat selections per visit is reached")]
+    #[error("the limit of seat selections per visit, or of changes to a wait for a venue, is reached")]
     TooManyChoices { max_choices: u32 },
     #[error("the hold's seats are being paid for")]
     PaymentUnderWay { hold: HoldId },
@@ -180,8 +180,13 @@ pub enum Refusal {
     #[error("the visitor's limit of hold extensions is reached")]
     NoMoreExtensions { max_extensions: u32 },
     #[error(
-        "a sales channel can take seats only while the sale is open to everyone, nobody is waiting, and a seat is \
-         left for each admitted visitor; retry later"
+        "{}",
+        match *reason {
+            "set-aside" => "the seats are set aside for visitors who have waited for this venue; choose fewer seats or \
+                another showing",
+            _ => "a sales channel can take seats only while the sale is open to everyone, nobody is waiting, and a seat \
+                is left for each admitted visitor; retry later",
+        }
     )]
     VisitorsFirst { reason: &'static str },
     #[error("payments of this opening are confirmed by the merchant")]

@@ -17,7 +17,7 @@ use usher_events::venues::VenueAccess;
 use super::command::Resource;
 use super::inventory::NamedSeats;
 use super::queue::SourceFigures;
-use super::{CheckIn, Command, Opening, Refusal, UnfinishedExchange};
+use super::{CheckIn, Command, Opening, Refusal, UnfinishedExchange, WaitsFor};
 
 /// A showing's descriptive fields in a command's result.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -204,6 +204,10 @@ pub enum CommandResult {
         /// Rank in the queue; null in the lobby.
         #[cfg_attr(feature = "schema", schema(required = true, example = 1251))]
         number: Option<u32>,
+        /// Only in the response to a decline: what the visitor waits for. Omitted if they wait for no venue.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(feature = "schema", schema(nullable = false))]
+        waits_for: Option<WaitsFor>,
     },
     /// A visit to the seat window.
     #[cfg_attr(feature = "schema", schema(title = "EntryAnswer"))]
@@ -396,21 +400,25 @@ impl Opening {
         self.within_venues(venues, resource, || self.find_resource(resource).ok_or(Refusal::UnknownBooking))
     }
 
+    fn ticket_result(&self, ticket: &Ticket, waits_for: Option<WaitsFor>) -> Option<CommandResult> {
+        let (state, number) = self.queue.ticket(ticket)?;
+        Some(CommandResult::Ticket { ticket: *ticket, state, number, waits_for })
+    }
+
     fn find_resource(&self, resource: Resource<'_>) -> Option<CommandResult> {
         let booking_result = |id| self.bookings.command_result(id, &self.inventory, &self.holds);
         match resource {
             Resource::Opening | Resource::Halls => Some(self.lifecycle.command_result(&self.policy)),
             Resource::Plan(name) => self.inventory.plan_result(name),
             Resource::Showing(showing) | Resource::Seats(showing) => self.inventory.showing_result(showing),
-            Resource::Ticket(ticket) => {
-                let (state, number) = self.queue.ticket(ticket)?;
-                Some(CommandResult::Ticket { ticket: *ticket, state, number })
-            }
+            Resource::Ticket(ticket) => self.ticket_result(ticket, None),
+            Resource::Wait(ticket) => self.ticket_result(ticket, self.waits_for(ticket)),
             Resource::Visit(ticket) => {
                 let entry = self.queue.get(ticket)?;
                 let leave_by = (entry.state == TicketState::Inside).then_some(entry.deadline);
+                let (state, _) = self.queue.ticket(ticket)?;
                 let max_seats = self.policy.max_seats;
-                Some(CommandResult::Entry { ticket: *ticket, state: entry.state, leave_by, max_seats })
+                Some(CommandResult::Entry { ticket: *ticket, state, leave_by, max_seats })
             }
             Resource::Source(source) => self.queue.sources().get(source).copied().map(CommandResult::Source),
             Resource::Admission(admission) => Some(self.admissions.command_result(admission)),

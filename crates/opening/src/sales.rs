@@ -122,8 +122,11 @@ impl Opening {
         let may_be_underpaid = matches!(actor, Actor::Merchant(_))
             && seats.is_none()
             && found.has_risen_in_price(&self.inventory);
+        let is_set_aside =
+            || self.check_keeps_set_aside(now, &found.ticket(), found.showing(), &[], found.seats()).is_err();
         let settled = found
             .settle(now, seats, self.booked_seat_count(&found.ticket()), &self.inventory, &self.policy)
+            .and_then(|late| if late && is_set_aside() { Err(RefundReason::SeatsTaken) } else { Ok(late) })
             .and_then(|late| if may_be_underpaid { Err(RefundReason::OtherSeats) } else { Ok(late) });
         if by_visitor {
             self.check_unpaid_confirmation(hold, found, settled)?;

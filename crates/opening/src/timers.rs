@@ -13,6 +13,8 @@ use super::{Command, Decision, HashJob, Opening, Refusal};
 enum TimerKind {
     ServiceSeats,
     WithholdSeats,
+    ReportCalls,
+    WithdrawCalls,
     StartPhase,
     CloseLobby,
     HoldDraw,
@@ -25,6 +27,7 @@ enum TimerKind {
     ExpireAdmissions,
     EndVisits,
     CloseOpening,
+    CallVisitors,
     AdmitNext,
 }
 
@@ -52,6 +55,8 @@ impl Opening {
         Some(match timer {
             TimerKind::ServiceSeats => DueTimer::Decide(self.seat_service_command()?),
             TimerKind::WithholdSeats => DueTimer::Random(|random| Command::WithholdSeats { random }),
+            TimerKind::ReportCalls => DueTimer::Decide(Command::ReportCalls),
+            TimerKind::WithdrawCalls => DueTimer::Decide(Command::WithdrawCalls),
             TimerKind::StartPhase => DueTimer::Decide(Command::StartPhase),
             TimerKind::CloseLobby => DueTimer::Hash(HashJob::for_closing_lobby(self.queue.cohort())),
             TimerKind::HoldDraw => DueTimer::Hash(self.draw_job(None)?),
@@ -69,6 +74,7 @@ impl Opening {
             TimerKind::ExpireAdmissions => DueTimer::Decide(Command::ExpireAdmissions),
             TimerKind::EndVisits => DueTimer::Decide(Command::EndVisits),
             TimerKind::CloseOpening => DueTimer::Decide(Command::CloseOnTime),
+            TimerKind::CallVisitors => DueTimer::Decide(Command::CallVisitors),
             TimerKind::AdmitNext => DueTimer::Decide(Command::AdmitNext),
         })
     }
@@ -95,11 +101,14 @@ impl Opening {
     }
 
     /// Each timer's due time, in priority order. Timers that free seat window capacity run before admissions,
-    /// holds expire before their visits end, and closing precedes admitting.
+    /// holds expire before their visits end, closing precedes admitting, and calls get their seats before
+    /// anybody is admitted for them.
     fn timer_due_times(&self, now: Timestamp) -> impl Iterator<Item = (TimerKind, Option<Timestamp>)> {
         [
             (TimerKind::ServiceSeats, self.stated.next_step().map(|_| Timestamp::default())),
             (TimerKind::WithholdSeats, self.returns.has_pending().then(Timestamp::default)),
+            (TimerKind::ReportCalls, self.calls.unreported().front().map(|_| Timestamp::default())),
+            (TimerKind::WithdrawCalls, self.next_withdrawal(now).map(|(time, _)| time)),
             (TimerKind::StartPhase, self.next_phase_at()),
             (TimerKind::CloseLobby, self.lifecycle.lobby_closes_at().filter(|_| self.exists())),
             (TimerKind::HoldDraw, self.draw.due_at(&self.lifecycle)),
@@ -112,6 +121,7 @@ impl Opening {
             (TimerKind::ExpireAdmissions, self.queue.next_admission_expiry()),
             (TimerKind::EndVisits, self.queue.next_visit_end()),
             (TimerKind::CloseOpening, self.close_due_at()),
+            (TimerKind::CallVisitors, self.next_calling_showing(now).map(|_| now)),
             (TimerKind::AdmitNext, self.next_admission_due_at(now)),
         ]
         .into_iter()

@@ -11,13 +11,11 @@ use crate::{Opening, Refusal};
 impl Opening {
     /// The opening's own spelling of the venue `name`. `None` if none of its showings is there.
     pub fn venue_named(&self, name: &str) -> Option<&str> {
-        let venues = || self.inventory.all_showings().filter_map(|showing| showing.venue.as_deref());
+        let key = name_key(name);
+        let showings = self.calendar.showings_at(&key);
+        let spellings = showings.filter_map(|at| self.inventory.showing(at).venue.as_deref());
 
-        // Pages send the opening's spelling, which saves the writer from normalising every showing's venue.
-        venues().find(|venue| *venue == name).or_else(|| {
-            let key = name_key(name);
-            venues().find(|venue| name_key(venue) == key)
-        })
+        spellings.min_by_key(|spelling| *spelling != name)
     }
 
     /// Refuses unless `venues` has all of the showings. An opening without showings is at no venue.
@@ -102,6 +100,7 @@ impl Opening {
             | Resource::Plan(_)
             | Resource::Showing(_)
             | Resource::Ticket(_)
+            | Resource::Wait(_)
             | Resource::Visit(_)
             | Resource::Source(_)
             | Resource::Admission(_) => return None,

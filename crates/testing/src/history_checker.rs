@@ -177,6 +177,8 @@ fn listed_item_count(event: &Event) -> usize {
         Event::VisitorsWentAway(event) => event.tickets.len(),
         Event::VisitorsReturned(event) => event.tickets.len(),
         Event::VisitorsRequeued(event) => event.tickets().count(),
+        Event::VisitorsCalled(event) => event.called.len(),
+        Event::CallsEnded(event) => event.calls.len(),
         Event::TicketsAbandoned(event) => event.tickets.len(),
         Event::VisitsEnded(event) => event.visits.iter().map(of_visit).sum(),
         Event::TicketsRemoved(event) => event.visits.iter().map(of_visit).sum(),

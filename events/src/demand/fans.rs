@@ -106,6 +106,10 @@ pub fn fan_steps<'a>(record: &DemandRecord<'a>) -> Vec<(Ticket, FanStep<'a>)> {
         | Event::VisitorWaitlisted(_)
         | Event::VisitorsRequeued(_)
         | Event::SourceRuled(_)
+        | Event::VenueWaitStarted(_)
+        | Event::VenueWaitStopped(_)
+        | Event::VisitorsCalled(_)
+        | Event::CallsEnded(_)
         | setup_events!()
         | writer_events!() => Vec::new(),
     }

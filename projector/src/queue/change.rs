@@ -231,6 +231,10 @@ impl QueueChange {
                 tickets(vec![ticket_change(event.ticket, TicketState::Done)])
             }
             Event::VisitorWaitlisted(_)
+            | Event::VenueWaitStarted(_)
+            | Event::VenueWaitStopped(_)
+            | Event::VisitorsCalled(_)
+            | Event::CallsEnded(_)
             | Event::SourceRuled(_)
             | Event::GateChanged(_)
             | Event::PlanAdded(_)

@@ -8,7 +8,8 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
 use tracing::error;
-use usher_events::event::Event;
+use usher_events::event::{Event, VisitorsAdmitted, VisitorsCalled};
+use usher_events::formats;
 use usher_events::ids::OpeningId;
 use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
@@ -81,15 +82,6 @@ impl<T> Partition<T> {
         }
     }
 
-    /// Runs the timer command that follows `submitted`, if there is one. Returns whether it appended an event.
-    fn try_follow_up(&mut self, submitted: &SubmittedCommand<T>, now: Timestamp) -> bool {
-        let SubmittedCommand { opening, request, .. } = submitted;
-        self.working_copy(opening)
-            .opening
-            .follow_up(request)
-            .is_some_and(|command| self.try_timer_command(opening, command, now))
-    }
-
     /// Decides commands from the backlog while the in-flight limits allow.
     pub(super) fn decide_backlog(&mut self, now: Timestamp) {
         while self.is_deciding() && self.has_capacity() {
@@ -136,6 +128,13 @@ impl<T> Partition<T> {
     fn decide(&mut self, submitted: Box<SubmittedCommand<T>>, now: Timestamp) {
         let Some(mut submitted) = self.with_hashes(submitted) else { return };
 
+        // Older instances cannot read a wait. The visitor still gives up their turn, and the response shows no wait.
+        if let Command::WaitForVenue { ticket, .. } = submitted.request.command
+            && self.config.format.load(Ordering::Relaxed) < formats::VENUE_WAITS
+        {
+            submitted.request.command = Command::Decline { ticket };
+        }
+
         let opening = submitted.opening.clone();
         let chained = self.working_copy(&opening);
         submitted.request.now = now.max(chained.last_at);
@@ -173,7 +172,6 @@ impl<T> Partition<T> {
                     if let Some(found) = &found {
                         self.inherit_names(&opening, found, now);
                     }
-                    self.try_follow_up(&submitted, now);
                     self.service_seats(&opening, now);
                     let last = self.tenure.sent().max(sent + 1);
                     (last, last, self.success_outcome(&submitted, true))
@@ -187,10 +185,7 @@ impl<T> Partition<T> {
                 }
             },
             // A retry: the original command's record is either confirmed or in flight.
-            Ok(Decision::Repeated) => {
-                let last = sent + u64::from(self.try_follow_up(&submitted, now));
-                (last, last, self.success_outcome(&submitted, false))
-            }
+            Ok(Decision::Repeated) => (sent, sent, self.success_outcome(&submitted, false)),
             // The state is current only if this writer still owns the partition, so wait for one more record
             // to prove it.
             Ok(Decision::Already) => (sent + 1, sent, self.success_outcome(&submitted, false)),
@@ -315,8 +310,10 @@ impl<T> Partition<T> {
         let numbering = request.command.drawn().map(|drawn| Arc::clone(&drawn.numbering));
         let affects_beacon =
             matches!(*event, Event::LobbyClosed(_) | Event::DrawHeld(_) | Event::OpeningClosed(_));
-        if let Event::VisitorsAdmitted(admitted) = &*event {
-            self.renewal.record_admission(admitted.enter_by);
+        if let Event::VisitorsAdmitted(VisitorsAdmitted { enter_by, .. })
+        | Event::VisitorsCalled(VisitorsCalled { enter_by, .. }) = &*event
+        {
+            self.renewal.record_admission(*enter_by);
         }
 
         let envelope = EventEnvelope {

@@ -111,6 +111,10 @@ impl History {
                     None,
                 );
             }
+            Event::VenueWaitStarted(_)
+            | Event::VenueWaitStopped(_)
+            | Event::VisitorsCalled(_)
+            | Event::CallsEnded(_) => {}
             Event::VisitorWaitlisted(listed) => {
                 self.record_transition(
                     when,

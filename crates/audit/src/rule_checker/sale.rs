@@ -116,6 +116,10 @@ impl SaleState {
             Event::AdmissionsExpired(event) => self.on_admissions_expired(check, event),
             Event::VisitorsWentAway(event) => self.on_visitors_went_away(check, &event.tickets),
             Event::VisitorsReturned(event) => self.on_visitors_returned(check, &event.tickets),
+            Event::VenueWaitStarted(_)
+            | Event::VenueWaitStopped(_)
+            | Event::VisitorsCalled(_)
+            | Event::CallsEnded(_) => {}
             Event::VisitorWaitlisted(event) => self.on_visitor_waitlisted(check, event.ticket),
             Event::VisitorsRequeued(event) => self.on_visitors_requeued(check, event),
             Event::TicketsAbandoned(event) => self.on_tickets_abandoned(check, event),

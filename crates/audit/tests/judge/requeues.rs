@@ -26,7 +26,7 @@ fn a_visitor_who_ends_a_turn_in_a_sold_out_sale_is_not_said_to_have_declined() {
     type Request = fn(Ticket) -> Command;
     let requests: [(Request, bool); 3] = [
         (|ticket| Command::LeaveWindow { ticket }, false),
-        (|ticket| Command::Decline { ticket, go_away: false }, false),
+        (|ticket| Command::Decline { ticket }, false),
         (|ticket| Command::JoinWaitlist { ticket }, true),
     ];
     for (request, is_waitlisted) in requests {
@@ -43,7 +43,7 @@ fn a_visitor_who_ends_a_turn_in_a_sold_out_sale_is_not_said_to_have_declined() {
 #[test]
 fn a_turn_that_ends_while_seats_are_free_states_how_many_were_free_at_that_time() {
     let (mut sale, ticket) = sale_with_held_seats("A1 A2 A3");
-    sale.submit(Actor::Visitor(ticket), Command::Decline { ticket, go_away: false });
+    sale.submit(Actor::Visitor(ticket), Command::Decline { ticket });
     sale.advance_to(400);
     let [english, korean] = explain_ticket(&sale.log, &ticket);
     assert_contains_all(&english, &["without holding seats, while 2 seats were free. The visitor kept"]);
@@ -80,7 +80,7 @@ fn a_channel_may_sell_seats_that_the_only_waiting_visitor_declined_from_release_
         sale.take_over_as(version);
         sale.advance_to(1);
         let ticket = join_and_enter(&mut sale, 1);
-        sale.submit(Actor::Visitor(ticket), Command::Decline { ticket, go_away: false });
+        sale.submit(Actor::Visitor(ticket), Command::Decline { ticket });
         sell_through_channel(&mut sale, "kiosk-1", "A1");
         violated_rules(&sale.log).1
     };

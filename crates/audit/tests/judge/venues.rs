@@ -138,7 +138,7 @@ impl ChainSale {
     }
 
     fn decline(&mut self, ticket: Ticket) {
-        self.sale.submit(Actor::Visitor(ticket), Command::Decline { ticket, go_away: false });
+        self.sale.submit(Actor::Visitor(ticket), Command::Decline { ticket });
     }
 
     fn mark_away(&mut self, ticket: Ticket) {

@@ -222,7 +222,7 @@ impl HistoryGenerator {
             about(&[Waiting, Admitted], |ticket| Command::JoinWaitlist { ticket }),
             about(&[Lobby, Waiting, Away, Admitted, Inside], |ticket| Command::Leave { ticket }),
             about(&[Inside], |ticket| Command::LeaveWindow { ticket }),
-            about(&[Admitted, Inside], |ticket| Command::Decline { ticket, go_away: false }),
+            about(&[Admitted, Inside], |ticket| Command::Decline { ticket }),
         ];
         let [enter, waitlist, leave, leave_window, decline] = choices;
         let count = u32::try_from(self.oracle.opening.queue().len()).unwrap();

@@ -334,7 +334,7 @@ impl Oracle {
             Event::VisitorWaitlisted(e) => vec![C::JoinWaitlist { ticket: e.ticket }],
             Event::VisitorsRequeued(e) => e
                 .tickets()
-                .flat_map(|&ticket| [C::Decline { ticket, go_away: false }, C::JoinWaitlist { ticket }])
+                .flat_map(|&ticket| [C::Decline { ticket }, C::JoinWaitlist { ticket }])
                 .chain([C::Requeue])
                 .collect(),
             Event::TicketsAbandoned(e) => vec![C::EndAbandoned { source: e.source }],

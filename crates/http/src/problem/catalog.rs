@@ -163,8 +163,9 @@ problem_types! {
         remedy: "Continue the visit, or leave.",
         fields: {"reason": "held-seats"};
     VisitorsFirst = CONFLICT "visitors-first" "Visitors come first",
-        cause: "A sales channel asked for seats while the sale is not open to everyone, or visitors need them.",
-        remedy: "Retry later. `reason` says what is in the way. Existing holds can still be booked.",
+        cause: "The seats are set aside for visitors who have waited for the venue (`set-aside`). Or a sales channel asked \
+            for seats while the sale is not open to everyone, or visitors need them.",
+        remedy: "Choose another showing, or retry later. `reason` says what is in the way. Existing holds can still be booked.",
         fields: {"reason": "visitors-waiting"};
     QueueFirst = UNAUTHORIZED "queue-first" "Waiting room",
         cause: "The gate protects this site, and the visitor has not been admitted.",
@@ -194,8 +195,8 @@ problem_types! {
         remedy: "Ask for fewer seats, or release a hold.",
         fields: {"max_seats": 4, "held": 2, "booked": 0};
     TooManyChoices = CONFLICT "too-many-choices" "Too many seat selections",
-        cause: "The visitor has changed their selection too often in this visit.",
-        remedy: "Book the seats that are held.";
+        cause: "The visitor has changed their selection too often in this visit, or what they wait for.",
+        remedy: "Book the seats that are held, or go on waiting.";
     TooLateToHold = CONFLICT "too-late-to-hold" "The deadline for new holds has passed",
         cause: "The visit's own time is over, and only a hold prolongs it.",
         remedy: "Book the seats that are held.",

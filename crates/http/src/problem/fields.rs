@@ -22,7 +22,7 @@ pub(crate) struct ProblemFields {
     /// `already-booked`, `other-seats` or `too-many-seats`. In `pass-refused` and `claim-refused`, why the
     /// token was rejected. In `no-waitlist`, one of `off`, `seats-left` and `not-waiting`. In `cannot-decline`,
     /// one of `off`, `held-seats` and `not-admitted`. In `visitors-first`, one of `not-open`, `restricted`,
-    /// `visitors-waiting` and `visitors-choosing`. In `forbidden` problems, it is `other-venue` or missing.
+    /// `visitors-waiting`, `visitors-choosing` and `set-aside`. In `forbidden` problems, it is `other-venue` or missing.
     reason: Option<String>,
     /// In `refund-due` problems, `showing-cancelled` if `reason` is `too-late` because the showing was cancelled.
     /// Otherwise the same as `reason`.

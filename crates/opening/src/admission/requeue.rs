@@ -8,7 +8,7 @@ use usher_events::ids::Ticket;
 use usher_events::time::Timestamp;
 
 use crate::indexes::TicketIndex;
-use crate::queue::Round;
+use crate::queue::{Entry, Round};
 use crate::{ApplyError, Decision, MAX_MEMBERS, Opening, Refusal};
 
 impl Opening {
@@ -30,7 +30,10 @@ impl Opening {
 
     /// Whether the seats have run out at `now` for an admitted or inside visitor who has held none during this turn.
     pub(crate) fn finds_no_seats(&self, now: Timestamp, ticket: &Ticket) -> bool {
-        !self.lifecycle.is_closed() && self.has_run_out(now) && !self.has_held_seats(ticket)
+        !self.lifecycle.is_closed()
+            && self.has_run_out(now)
+            && !self.has_held_seats(ticket)
+            && self.open_call(ticket).is_none()
     }
 
     /// The latest [`Round`] in which a seat that is still on offer was freed. Visitors who were requeued in a later
@@ -51,10 +54,12 @@ impl Opening {
     pub(crate) fn decline(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
         let at = self.queue.find(&ticket).ok_or(Refusal::UnknownTicket)?;
         let refused = |reason| Err(Refusal::CannotDecline { reason });
-        match self.queue.entry(at).state {
+        let Entry { state, number, .. } = self.queue.entry(at);
+        match state {
             state if state.is_final() => Err(Refusal::Gone { state }),
-            _ if self.queue.skips().contains(at) => Ok(Decision::Repeated),
+            _ if self.queue.skips().contains(at) || self.queue.waits_for_venue(at) => Ok(Decision::Repeated),
             _ if self.lifecycle.is_closed() => Err(Refusal::WrongState { state: self.state() }),
+            _ if let Some(declined) = self.decline_call(now, number) => Ok(declined),
             _ if !self.is_limited_by_seats() => refused("off"),
             TicketState::Admitted | TicketState::Inside if self.has_held_seats(&ticket) => {
                 refused("held-seats")
@@ -71,6 +76,7 @@ impl Opening {
         self.queue.expired_turns(now).take_while(move |_| applies).filter(move |at| {
             (self.queue.saw_seats_run_out(*at) || self.has_run_out(now))
                 && !self.has_held_seats(&self.queue.ticket_at(*at))
+                && !self.calls.is_called(self.queue.entry(*at).number)
         })
     }
 

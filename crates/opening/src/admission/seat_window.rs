@@ -1,11 +1,12 @@
 //! Entering and leaving the seat window, and leaving the queue.
 
-use usher_events::event::{EndedVisit, ReleasedHold, TicketState, VisitorEntered, VisitorLeft, VisitsEnded};
+use usher_events::event::{
+    CallOutcome, EndedVisit, ReleasedHold, TicketState, VisitorEntered, VisitorLeft, VisitsEnded,
+};
 use usher_events::ids::{Actor, Ticket};
 use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
 
-use crate::queue::Entry;
 use crate::{ApplyError, Decision, Opening, Refusal, take_within_event_limit};
 
 impl Opening {
@@ -16,7 +17,8 @@ impl Opening {
 
     /// Enters the seat window. A refusal reports the ticket's position and the serving number.
     pub(crate) fn enter(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
-        let entry = self.queue.require(&ticket)?;
+        let at = self.queue.find(&ticket).ok_or(Refusal::UnknownTicket)?;
+        let entry = self.queue.entry(at);
         match entry.state {
             TicketState::Inside => Ok(Decision::Already),
             state if state.is_final() => Err(Refusal::Gone { state }),
@@ -25,15 +27,15 @@ impl Opening {
                 let leave_by = now.plus_s(self.policy.stay_for_s);
                 Ok(Decision::Accepted(VisitorEntered { at: now, ticket, leave_by }.into()))
             }
-            _ => Err(self.not_your_turn_refusal(entry)),
+            _ => Err(self.not_your_turn_refusal(self.queue.visible_state(at), entry.number)),
         }
     }
 
-    fn not_your_turn_refusal(&self, entry: Entry) -> Refusal {
+    fn not_your_turn_refusal(&self, state: TicketState, number: u32) -> Refusal {
         let drawn = self.draw.is_held();
-        let number = (entry.number > 0).then_some(entry.number);
+        let number = (number > 0).then_some(number);
         Refusal::NotYourTurn {
-            state: entry.state,
+            state,
             number,
             position: number.filter(|_| drawn).map(|number| self.queue.position(number)),
             serving_number: self.admissions.serving_number(),
@@ -49,7 +51,7 @@ impl Opening {
         ticket: Ticket,
     ) -> Result<Decision, Refusal> {
         let at = self.queue.find(&ticket).ok_or(Refusal::UnknownTicket)?;
-        match self.queue.entry(at).state {
+        match self.queue.visible_state(at) {
             TicketState::Inside
                 if matches!(actor, Actor::Visitor(_)) && self.finds_no_seats(now, &ticket) =>
             {
@@ -59,7 +61,11 @@ impl Opening {
                 let visit = self.ended_visit(ticket, TicketState::Left);
                 Ok(Decision::Accepted(VisitsEnded { at: now, visits: vec![visit] }.into()))
             }
-            state if state.is_final() || self.queue.skips().contains(at) => Ok(Decision::Repeated),
+            state
+                if state.is_final() || self.queue.skips().contains(at) || self.queue.waits_for_venue(at) =>
+            {
+                Ok(Decision::Repeated)
+            }
             state => Err(Refusal::NotInside { state }),
         }
     }
@@ -107,6 +113,7 @@ impl Opening {
         for hold in released {
             self.apply_hold_ended(hold, HoldState::Released)?;
         }
+        self.end_venue_wait(&ticket, CallOutcome::Left);
         self.visits.apply_ended(&ticket);
         self.queue.set_state_of(&ticket, state)
     }

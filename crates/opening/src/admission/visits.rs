@@ -87,7 +87,7 @@ impl Visits {
         }
     }
 
-    pub(super) fn apply_ended(&mut self, ticket: &Ticket) {
+    pub(crate) fn apply_ended(&mut self, ticket: &Ticket) {
         self.0.remove(ticket);
     }
 

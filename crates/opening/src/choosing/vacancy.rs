@@ -154,9 +154,14 @@ impl Vacancy {
             + free.filter(|seat| rules.is_open_to_anyone(floor, self, **seat)).count()
     }
 
-    /// Whether [`Self::available_count`] is above zero.
-    pub(crate) fn has_available(&self, floor: &SeatGeometry, rules: SeatRules) -> bool {
-        self.free_ordinary_count(&[]) > 0 || self.available_count(floor, rules) > 0
+    /// Whether [`Self::available_count`] is above `count`.
+    pub(crate) fn has_more_available_than(
+        &self,
+        count: usize,
+        floor: &SeatGeometry,
+        rules: SeatRules,
+    ) -> bool {
+        self.free_ordinary_count(&[]) as usize > count || self.available_count(floor, rules) > count
     }
 
     /// The party sizes that a row can fit, with or without its wheelchair, companion and house seats.

@@ -39,6 +39,8 @@ pub(crate) enum Resource<'a> {
     /// A showing's seats, which belong to its venue.
     Seats(&'a ShowingId),
     Ticket(&'a Ticket),
+    /// A queue ticket with the venue that its visitor waits for, which only they may know.
+    Wait(&'a Ticket),
     Visit(&'a Ticket),
     Source(&'a Source),
     Admission(AdmissionId),
@@ -95,7 +97,9 @@ impl Command {
 
             Self::Join { ticket, .. } => ("join", Digest, Ticket(ticket)),
             Self::JoinWaitlist { ticket } => ("join-waitlist", Digest, Ticket(ticket)),
-            Self::Decline { ticket, .. } => ("decline", Digest, Ticket(ticket)),
+            Self::Decline { ticket } => ("decline", Digest, Wait(ticket)),
+            Self::WaitForVenue { ticket, .. } => ("wait-for-venue", Digest, Wait(ticket)),
+            Self::StopWaiting { ticket } => ("stop-waiting", Digest, Wait(ticket)),
             Self::Remove { ticket, .. } => ("remove", Digest, Ticket(ticket)),
             Self::RemoveSource { source, .. } => ("remove-source", Digest, Source(source)),
             Self::RuleSource { source, .. } => ("rule-source", Digest, Source(source)),
@@ -141,6 +145,9 @@ impl Command {
             Self::HoldDraw(_) => ("draw", Digest, Opening),
             Self::Open => ("open", Digest, Opening),
             Self::AdmitNext => ("admit", Digest, Opening),
+            Self::CallVisitors => ("call", Digest, Opening),
+            Self::WithdrawCalls => ("withdraw-calls", Digest, Opening),
+            Self::ReportCalls => ("report-calls", Digest, Opening),
             Self::ExpireAdmissions => ("expire-admissions", Digest, Opening),
             Self::EndVisits => ("end-visits", Digest, Opening),
             Self::ExpireHolds => ("expire-holds", Digest, Opening),

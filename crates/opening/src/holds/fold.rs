@@ -14,6 +14,7 @@ impl Opening {
         self.customers.add_visit_hold(self.person_of(&event.ticket), event.ticket, event.hold);
         self.visits.record_selection(&event.ticket);
         self.queue.set_deadline_of(&event.ticket, event.leave_by);
+        self.end_venue_wait_with_hold(&event.ticket, showing);
         Ok(())
     }
 

@@ -1,17 +1,18 @@
 //! How many seats are left, so that nobody is admitted to a sold-out opening.
 //!
 //! A seat is *available* if any visitor may hold it. The seats *on offer* also include reserved wheelchair spaces.
+//! Neither count includes the seats that are set aside for called visitors.
 
 use std::collections::BTreeSet;
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use usher_events::plan::Showing;
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
-use super::{FreedSeats, Inventory, ShowingSeats};
+use super::{FreedSeats, Hall, Inventory, ShowingSeats};
 use crate::choosing::SeatRules;
-use crate::indexes::ShowingIndex;
+use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::queue::Round;
 
 /// The showings that have available seats, before and after wheelchair spaces go on general sale.
@@ -68,10 +69,12 @@ impl Inventory {
         let newest = self.freed.newest_first().find(|(_, (at, seat))| {
             let rules = SeatRules::from_policy_at(policy, self.showing(*at), now).for_wheelchair_user();
             let vacancy = &self.showing_seats(*at).vacancy;
+            let is_open = |(seat, hall): (SeatIndex, &Arc<Hall>)| {
+                rules.is_open_to_anyone(&hall.floor, vacancy, seat.position())
+            };
             self.is_on_sale(*at, now, policy)
-                && self
-                    .hall_of(*at)
-                    .is_some_and(|hall| rules.is_open_to_anyone(&hall.floor, vacancy, seat.position()))
+                && seat.zip(self.hall_of(*at)).is_none_or(is_open)
+                && self.count_allowed_in(*at, rules) > 0
         });
         newest.map(|(round, _)| *round).unwrap_or_default()
     }
@@ -100,7 +103,9 @@ impl Inventory {
     }
 
     fn count_allowed_in(&self, at: ShowingIndex, rules: SeatRules) -> usize {
-        self.hall_of(at).map_or(0, |hall| self.showing_seats(at).vacancy.available_count(&hall.floor, rules))
+        let ShowingSeats { vacancy, set_aside, .. } = self.showing_seats(at);
+        let free = self.hall_of(at).map_or(0, |hall| vacancy.available_count(&hall.floor, rules));
+        free.saturating_sub(set_aside.seats())
     }
 
     /// When wheelchair spaces next go on general sale, in a showing that then has available seats.
@@ -124,7 +129,9 @@ impl Inventory {
     fn has_available_seat(&self, seats: &ShowingSeats, time: Timestamp, policy: &Policy) -> bool {
         let rules = SeatRules::from_policy_at(policy, &seats.showing, time);
         let hall = self.halls.get(&seats.showing.plan).filter(|_| !seats.showing.cancelled);
-        hall.is_some_and(|hall| seats.vacancy.has_available(&hall.floor, rules))
+        hall.is_some_and(|hall| {
+            seats.vacancy.has_more_available_than(seats.set_aside.seats(), &hall.floor, rules)
+        })
     }
 
     // --- applying events ---

@@ -219,6 +219,7 @@ impl Inventory {
         policy: &Policy,
     ) -> Result<(), ApplyError> {
         self.set_released_house_seats(&event.showing, policy)?;
+        self.changes.renewed.push(self.resolve_showing(&event.showing.showing)?);
         self.set_blocked(&event.showing.showing, &event.unblocked, false, policy)
     }
 

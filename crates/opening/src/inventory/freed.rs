@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::queue::Round;
 
-type ShowingSeat = (ShowingIndex, SeatIndex);
+/// `None` stands for whichever of the showing's free seats had been set aside.
+type ShowingSeat = (ShowingIndex, Option<SeatIndex>);
 
 /// Tracks when each free seat was freed, as a round number. Each event that skips visitors starts a new round, and
 /// nothing is recorded before the first one.

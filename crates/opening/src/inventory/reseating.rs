@@ -104,6 +104,8 @@ impl Inventory {
         self.invalidate_availability();
         let before =
             std::mem::replace(&mut self.showings[at.position()], ShowingSeats::new(&event.showing, &new));
+        self.showings[at.position()].set_aside = before.set_aside;
+        self.changes.renewed.push(at);
         for state in SeatState::ALL {
             let seats = before.states.iter().zip(&reseating.new_indexes).filter(|(was, _)| **was == state);
             self.set_seat_states(at, &seats.filter_map(|(_, seat)| *seat).collect::<Vec<_>>(), state, policy);

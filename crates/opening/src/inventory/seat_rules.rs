@@ -59,7 +59,7 @@ impl Inventory {
         wheelchair: bool,
     ) -> Result<(), Refusal> {
         let Some(hall) = self.hall_of(at) else { return Ok(()) };
-        let ShowingSeats { showing, states, vacancy } = self.showing_seats(at);
+        let ShowingSeats { showing, states, vacancy, .. } = self.showing_seats(at);
         let floor = &hall.floor;
         let reserved = rules.violations(floor, vacancy, seats, wheelchair);
         let conflicts = seat_conflicts(hall, states, own, seats, &reserved);

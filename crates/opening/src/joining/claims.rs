@@ -106,6 +106,7 @@ impl Opening {
                 return Err(Refusal::AlreadyServed { state: TicketState::Done });
             }
             TicketState::Left => return Ok(None),
+            TicketState::Away if self.queue.waits_for_venue(at) => TicketState::Away,
             // Joining again shows that the person is present.
             TicketState::Away if number.is_some() => TicketState::Waiting,
             TicketState::Away => TicketState::Lobby,

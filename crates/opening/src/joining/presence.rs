@@ -22,9 +22,9 @@ pub struct TicketSnapshot {
     pub ticket: Ticket,
     /// The ticket's number, or 0 if it has none yet.
     pub number: u32,
-    /// The ticket's state.
+    /// The ticket's state, as its visitor sees it.
     pub state: TicketState,
-    /// Whether the ticket is on the waitlist, and so present without heartbeats.
+    /// Whether the ticket is on the waitlist or waits for a venue, and so needs no heartbeats.
     pub waitlisted: bool,
 }
 

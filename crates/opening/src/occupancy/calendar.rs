@@ -93,9 +93,13 @@ impl HallCalendar {
     }
 
     /// The showings at the venue with this key, in the order in which they were added.
-    pub(crate) fn showings_at<'a>(&'a self, venue: &'a str) -> impl Iterator<Item = ShowingIndex> + 'a {
-        let halls = self.halls.iter().enumerate();
-        halls.filter(move |(_, hall)| hall.venue == venue).map(|(nth, _)| ShowingIndex::new(nth))
+    pub(crate) fn showings_at(&self, venue: &str) -> impl Iterator<Item = ShowingIndex> + use<> {
+        let first = HallKey { venue: venue.to_owned(), hall: String::new() };
+        let halls = self.showings.range(first..).take_while(|(hall, _)| hall.venue == venue);
+
+        let mut showings = Vec::from_iter(halls.flat_map(|(_, showings)| showings.iter().copied()));
+        showings.sort_unstable();
+        showings.into_iter()
     }
 
     // --- applying events ---

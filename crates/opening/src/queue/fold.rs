@@ -78,6 +78,9 @@ impl Queue {
             self.sources.apply_ended(at);
         }
 
+        self.venue_waits.remove(at.into());
+        self.called.remove(at.into());
+
         let has_turn = matches!(state, TicketState::Admitted | TicketState::Inside);
         if !has_turn {
             self.waitlist.remove(at.into());
@@ -142,6 +145,7 @@ impl Queue {
         };
         self.sources.apply_moved(from, to);
         let saw_seats_run_out = self.saw_seats_run_out(from);
+        let is_called = self.called.contains(from.into());
         self.set_state(from, TicketState::Left);
         let Entry { number, missed_admissions, deadline, .. } = self.entry(from);
         if number == 0 {
@@ -153,6 +157,13 @@ impl Queue {
         self.set_deadline(to, deadline);
         self.saw_seats_run_out.extend(saw_seats_run_out.then_some(to));
         self.assign_number(to, event.number.unwrap_or(0));
+
+        if is_called {
+            self.called.insert(to.into());
+        }
+        if event.state == TicketState::Away {
+            self.apply_waits_for_venue(&event.to, event.at)?;
+        }
         Ok(())
     }
 
@@ -206,6 +217,26 @@ impl Queue {
         Ok(())
     }
 
+    pub(crate) fn apply_waits_for_venue(
+        &mut self,
+        ticket: &Ticket,
+        since: Timestamp,
+    ) -> Result<(), ApplyError> {
+        let at = self.resolve_ticket(ticket)?;
+        self.skips.remove(at);
+        self.set_away(at, since);
+        self.venue_waits.insert(at.into());
+        Ok(())
+    }
+
+    pub(crate) fn apply_called(&mut self, ticket: &Ticket, enter_by: Timestamp) -> Result<(), ApplyError> {
+        let at = self.resolve_ticket(ticket)?;
+        self.set_state(at, TicketState::Admitted);
+        self.set_deadline(at, enter_by);
+        self.called.insert(at.into());
+        Ok(())
+    }
+
     pub(crate) fn apply_entered(&mut self, ticket: Ticket, leave_by: Timestamp) -> Result<(), ApplyError> {
         self.set_state_of(&ticket, TicketState::Inside)?;
         self.set_deadline_of(&ticket, leave_by);
@@ -219,11 +250,7 @@ impl Queue {
             let misses = &mut self.entries.misses[at.position()];
             *misses = misses.saturating_add(1);
         }
-        self.apply_spent(&event.spent)
-    }
-
-    pub(crate) fn apply_spent(&mut self, tickets: &[Ticket]) -> Result<(), ApplyError> {
-        tickets.iter().try_for_each(|ticket| self.set_state_of(ticket, TicketState::Spent))
+        event.spent.iter().try_for_each(|ticket| self.set_state_of(ticket, TicketState::Spent))
     }
 
     /// Returns visitors to their places in the queue. If `round` is set, admissions skip them until other seats are

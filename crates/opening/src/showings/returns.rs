@@ -38,6 +38,11 @@ impl ReturnedSeats {
         !self.pending.is_empty()
     }
 
+    /// How many of a showing's free seats are about to be withheld.
+    pub(crate) fn pending_count(&self, showing: ShowingIndex) -> usize {
+        self.pending.get(&showing).map_or(0, Vec::len)
+    }
+
     /// Blocks one showing's returned seats. `random` must be unpredictable.
     pub(crate) fn withhold(
         &self,

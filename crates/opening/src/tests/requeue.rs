@@ -97,10 +97,10 @@ fn a_visitor_is_admitted_again_if_a_seat_is_freed_just_before_their_turn_expires
 #[test]
 fn a_visitor_who_declines_is_skipped_only_while_no_other_seat_is_free() {
     let mut sale = two_seats_left(seven_seat_schedule());
-    sale.execute(Command::Decline { ticket: BEN, go_away: false });
-    sale.when(Command::Decline { ticket: BEN, go_away: false }).then_repeated();
+    sale.execute(Command::Decline { ticket: BEN });
+    sale.when(Command::Decline { ticket: BEN }).then_repeated();
     assert_eq!(admitted_at(&mut sale, 4), [DAN]);
-    sale.execute(Command::Decline { ticket: DAN, go_away: false });
+    sale.execute(Command::Decline { ticket: DAN });
     sale.execute(Command::GoAway { indexes: vec![1] });
     sale.execute(Command::Return { indexes: vec![1] });
     assert_eq!(admitted_at(&mut sale, 5), [], "going away and returning must not earn another turn");
@@ -116,11 +116,11 @@ fn a_channel_may_take_seats_that_every_waiting_visitor_has_declined_until_anothe
     let take = || hold(9, Ticket::for_channel("kiosk-1").unwrap(), &["B2"]);
     let waiting = Refusal::VisitorsFirst { reason: "visitors-waiting" };
     let mut sale = two_seats_left(seven_seat_schedule());
-    sale.execute(Command::Decline { ticket: BEN, go_away: false });
-    sale.execute(Command::Decline { ticket: CAT, go_away: false });
+    sale.execute(Command::Decline { ticket: BEN });
+    sale.execute(Command::Decline { ticket: CAT });
     sale.when(take()).then_refused(waiting.clone());
     assert_eq!(admitted_at(&mut sale, 4), [DAN]);
-    sale.execute(Command::Decline { ticket: DAN, go_away: false });
+    sale.execute(Command::Decline { ticket: DAN });
     sale.when(take()).then_accepted();
     sale.execute(cancel_seat(1, "A1"));
     sale.when(take()).then_refused(waiting);
@@ -135,7 +135,7 @@ fn a_requeued_visitor_who_was_waitlisted_returns_to_the_waitlist() {
     sale.execute(cancel_seat(1, "A1"));
     assert_eq!(admitted_at(&mut sale, 4), [CAT]);
     sale.execute(Command::Enter { ticket: CAT });
-    sale.when(Command::Decline { ticket: CAT, go_away: false }).then(listed(at(4)));
+    sale.when(Command::Decline { ticket: CAT }).then(listed(at(4)));
 }
 
 #[test]
@@ -146,8 +146,8 @@ fn a_declined_wheelchair_space_is_offered_again_when_it_goes_on_general_sale() {
     hall.details.kinds = seats(&["B2", "B3"]).into_iter().map(|seat| (seat, SeatKind::Wheelchair)).collect();
     let mut sale = two_seats_left(schedule);
     sale.execute(Command::Leave { ticket: DAN });
-    sale.execute(Command::Decline { ticket: BEN, go_away: false });
-    sale.execute(Command::Decline { ticket: CAT, go_away: false });
+    sale.execute(Command::Decline { ticket: BEN });
+    sale.execute(Command::Decline { ticket: CAT });
     assert_eq!(sale.opening.next_due(sale.now), Some(at(100)));
     assert_eq!(admitted_at(&mut sale, 100), [BEN, CAT]);
 }
@@ -155,8 +155,7 @@ fn a_declined_wheelchair_space_is_offered_again_when_it_goes_on_general_sale() {
 #[test]
 fn declining_is_refused_before_admission_after_a_hold_or_if_admissions_ignore_seats() {
     let refused = |sale: &Scenario, ticket, reason| {
-        sale.when(Command::Decline { ticket, go_away: false })
-            .then_refused(Refusal::CannotDecline { reason });
+        sale.when(Command::Decline { ticket }).then_refused(Refusal::CannotDecline { reason });
     };
     let mut sale = two_seats_left(seven_seat_schedule());
     refused(&sale, DAN, "not-admitted");

@@ -80,7 +80,7 @@ fn a_retry_leaves_the_visitor_away_even_after_all_skips_have_ended() {
 #[test]
 fn a_retry_marks_the_visitor_away_if_only_the_decline_was_recorded() {
     let mut sale = national_sale(3);
-    sale.execute(Command::Decline { ticket: ANN, go_away: false });
+    sale.execute(Command::Decline { ticket: ANN });
     assert_eq!(sale.decline_and_go_away(ANN), Ok(TicketState::Away));
 }
 
@@ -116,7 +116,7 @@ fn the_waitlist_of_a_wide_sale_takes_a_tenth_of_the_capacity_rounded_up() {
     for (mut sale, expected) in [(national_sale(10), 1), (national_sale(11), 2), (one_venue, 3)] {
         let mut listed = 0;
         for ticket in [ANN, BEN, CAT] {
-            sale.execute(Command::Decline { ticket, go_away: false });
+            sale.execute(Command::Decline { ticket });
             match sale.when(Command::JoinWaitlist { ticket }).decision {
                 Ok(Decision::Accepted(event)) => {
                     sale.apply_event(event);
@@ -134,7 +134,7 @@ fn the_waitlist_of_a_wide_sale_takes_a_tenth_of_the_capacity_rounded_up() {
 #[test]
 fn a_visitor_on_the_waitlist_stays_on_it_instead_of_going_away() {
     let mut sale = national_sale(3);
-    sale.execute(Command::Decline { ticket: ANN, go_away: false });
+    sale.execute(Command::Decline { ticket: ANN });
     sale.execute(Command::JoinWaitlist { ticket: ANN });
     sale.free_a_seat();
 

@@ -195,11 +195,8 @@ impl Sale {
                 let command = self.usable_seats(party, hold);
                 party.hold = command.is_some().then_some(hold);
                 let leaves = self.invariants.is_sold_out(self.simulation.now) && self.random.random();
-                let no_seats = if leaves {
-                    Command::LeaveWindow { ticket }
-                } else {
-                    Command::Decline { ticket, go_away: false }
-                };
+                let no_seats =
+                    if leaves { Command::LeaveWindow { ticket } } else { Command::Decline { ticket } };
                 self.send(visitor, command.unwrap_or(no_seats))
             }
             _ => Ok(()),

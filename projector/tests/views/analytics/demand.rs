@@ -31,7 +31,7 @@ fn state(stored: &mut StoredRecord, venue: &str) {
 }
 
 fn wait_for(sale: &mut ScriptedSale, ticket: Ticket, venue: Option<&str>) {
-    sale.submit(Actor::Visitor(ticket), Command::Decline { ticket, go_away: false });
+    sale.submit(Actor::Visitor(ticket), Command::Decline { ticket });
     if let Some(venue) = venue {
         state(sale.log.last_mut().unwrap(), venue);
     }

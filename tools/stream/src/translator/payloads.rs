@@ -85,6 +85,10 @@ pub(super) fn add_queue_and_opening_facts(
         }),
         Event::VisitorsWentAway(event) => facts.tickets(&event.tickets, Away, Payload::VisitorWentAway),
         Event::VisitorsReturned(event) => facts.tickets(&event.tickets, Waiting, Payload::VisitorReturned),
+        Event::VenueWaitStarted(_)
+        | Event::VenueWaitStopped(_)
+        | Event::VisitorsCalled(_)
+        | Event::CallsEnded(_) => {}
         Event::VisitorWaitlisted(event) => facts.ticket(event.ticket, Waiting, Payload::VisitorWaitlisted),
         Event::VisitorsAdmitted(event) => {
             let enter_by = Time(event.enter_by);

@@ -111,7 +111,7 @@ impl RandomSale {
     }
 
     fn try_to_decline(&mut self, ticket: Ticket, venue: Option<&str>) {
-        if self.try_submit(Actor::Visitor(ticket), Command::Decline { ticket, go_away: false }) {
+        if self.try_submit(Actor::Visitor(ticket), Command::Decline { ticket }) {
             self.chain.state(venue);
             if self.rng.random_bool(0.8) {
                 self.chain.mark_away(ticket);

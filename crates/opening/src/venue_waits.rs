@@ -1,0 +1,190 @@
+//! Visitors who wait for seats at one venue, without holding up those who want other venues.
+//!
+//! Such a visitor counts as away, so ordinary admissions ignore them. When a showing at their venue gains seats, the
+//! writer calls them in the order of their numbers (`calling.rs`).
+
+mod calling;
+mod calls;
+mod queues;
+
+use serde::Serialize;
+use usher_events::event::{CallOutcome, CallsEnded, Party, TicketState, VenueWaitStarted, VenueWaitStopped};
+use usher_events::ids::{ShowingId, Ticket};
+use usher_events::time::Timestamp;
+use usher_events::venues::name_key;
+
+pub(crate) use self::calls::Calls;
+use self::queues::Terms;
+pub(crate) use self::queues::VenueQueues;
+use crate::choosing::MAX_BEST_SEATS;
+use crate::holds::check_seat_count;
+use crate::indexes::ShowingIndex;
+use crate::{ApplyError, Decision, Opening, Refusal};
+
+/// How often a waiting visitor may change their venue or party. It bounds what one visitor adds to the log.
+const MAX_CHANGES_PER_WAIT: u32 = 16;
+
+/// What a visitor waits for.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
+pub struct WaitsFor {
+    /// The venue, as the opening's showings spell it.
+    #[cfg_attr(feature = "schema", schema(example = "Lumen Gangnam"))]
+    pub venue: String,
+    /// The number of seats that the visitor needs.
+    #[cfg_attr(feature = "schema", schema(example = 2))]
+    pub seats: u32,
+    /// Whether one of the seats must be a wheelchair space.
+    pub wheelchair: bool,
+    /// How many visitors with lower numbers wait for the same venue.
+    #[cfg_attr(feature = "schema", schema(example = 12))]
+    pub ahead: usize,
+}
+
+/// The seats that are set aside for a called visitor.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
+pub struct OpenCall {
+    /// The showing that has the seats.
+    #[cfg_attr(feature = "schema", schema(value_type = String, example = "gangnam-1-1900"))]
+    pub showing: ShowingId,
+    /// The number of seats. The visitor chooses among the showing's free seats.
+    #[cfg_attr(feature = "schema", schema(example = 2))]
+    pub seats: u32,
+}
+
+impl Opening {
+    /// What the visitor waits for, also while they are called.
+    pub fn waits_for(&self, ticket: &Ticket) -> Option<WaitsFor> {
+        let number = self.number_with_wait(ticket)?;
+        let terms = self.venue_queues.terms(number)?;
+        let Party { seats, wheelchair } = terms.party;
+
+        Some(WaitsFor {
+            venue: terms.venue.clone(),
+            seats,
+            wheelchair,
+            ahead: self.venue_queues.ahead(number),
+        })
+    }
+
+    /// The seats that are set aside for the visitor.
+    pub fn open_call(&self, ticket: &Ticket) -> Option<OpenCall> {
+        let call = self.calls.get(self.number_with_wait(ticket)?)?;
+        Some(OpenCall { showing: self.inventory.showing_id(call.showing), seats: call.party.seats })
+    }
+
+    /// The ticket's number, if its visitor waits for a venue or is called.
+    fn number_with_wait(&self, ticket: &Ticket) -> Option<u32> {
+        if !self.venue_queues.is_in_use() {
+            return None;
+        }
+        // A ticket whose place has moved on still has its number.
+        let entry = self.queue.get(ticket).filter(|entry| !entry.state.is_final())?;
+        self.venue_queues.terms(entry.number).map(|_| entry.number)
+    }
+
+    /// Ends the visitor's turn, and lets them wait for seats at `venue`. For an unknown venue, it is a plain decline.
+    ///
+    /// Only a visitor who has had a turn may wait, because calls would otherwise let them pass the queue.
+    pub(crate) fn wait_for_venue(
+        &self,
+        now: Timestamp,
+        ticket: Ticket,
+        venue: &str,
+        party: Party,
+    ) -> Result<Decision, Refusal> {
+        let declined = self.decline(now, ticket)?;
+        let Some(venue) = self.venue_named(venue) else { return Ok(declined) };
+
+        let number = self.queue.require(&ticket)?.number;
+        let is_same = |terms: &Terms| terms.party == party && terms.venue_key == name_key(venue);
+        if self.venue_queues.terms(number).is_some_and(is_same) {
+            return Ok(declined);
+        }
+
+        self.lifecycle.check_not_closed()?;
+        if !self.is_limited_by_seats() {
+            return Err(Refusal::CannotDecline { reason: "off" });
+        }
+        check_seat_count("seats", party.seats as usize, MAX_BEST_SEATS)?;
+        self.check_seat_limit(&ticket, party.seats as usize, None)?;
+        if self.venue_queues.change_count(number) >= MAX_CHANGES_PER_WAIT {
+            return Err(Refusal::TooManyChoices { max_choices: MAX_CHANGES_PER_WAIT });
+        }
+
+        let venue = venue.to_owned();
+        Ok(Decision::Accepted(VenueWaitStarted { at: now, ticket, number, venue, party }.into()))
+    }
+
+    /// Returns a visitor who waits for a venue to the ordinary queue.
+    pub(crate) fn stop_waiting(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
+        let entry = self.queue.require(&ticket)?;
+        match (entry.state, self.venue_queues.terms(entry.number)) {
+            (state, _) if state.is_final() => Err(Refusal::Gone { state }),
+            (TicketState::Away, Some(terms)) => {
+                self.lifecycle.check_not_closed()?;
+                let venue = terms.venue.clone();
+                Ok(Decision::Accepted(
+                    VenueWaitStopped { at: now, ticket, number: entry.number, venue }.into(),
+                ))
+            }
+            _ => Ok(Decision::Already),
+        }
+    }
+
+    /// Declines the visitor's call, if they have one. They go on waiting.
+    pub(crate) fn decline_call(&self, now: Timestamp, number: u32) -> Option<Decision> {
+        let calls = vec![self.ended_call(number, CallOutcome::Declined)?];
+        Some(Decision::Accepted(CallsEnded { at: now, calls }.into()))
+    }
+
+    /// The showings at a venue in which `party` could hold seats now.
+    fn showings_with_room(&self, venue_key: &str, party: Party, now: Timestamp) -> Vec<ShowingIndex> {
+        let has_room = |at: &ShowingIndex| {
+            let demand = self.demand_of_calls(*at, now).with(party);
+            self.inventory.is_on_sale(*at, now, &self.policy)
+                && self.inventory.supply(*at, now, &self.policy).covers(demand)
+        };
+        self.calendar.showings_at(venue_key).filter(has_room).collect()
+    }
+
+    // --- applying events ---
+
+    pub(crate) fn apply_wait_started(&mut self, event: &VenueWaitStarted) -> Result<(), ApplyError> {
+        let VenueWaitStarted { at, ticket, number, ref venue, party } = *event;
+        let venue_key = name_key(venue);
+        let passed_up = self.showings_with_room(&venue_key, party, at);
+        let last_declined_gain = match self.calls.get(number) {
+            Some(_) => self.calls.gain_count(),
+            None => self.venue_queues.terms(number).map_or(0, |terms| terms.last_declined_gain),
+        };
+
+        self.end_call_and_report(number, CallOutcome::Changed);
+        let terms = Terms { venue: venue.clone(), venue_key, party, passed_up, last_declined_gain };
+        self.venue_queues.start(number, terms);
+        self.visits.apply_ended(&ticket);
+        self.queue.apply_waits_for_venue(&ticket, at)
+    }
+
+    pub(crate) fn apply_wait_stopped(&mut self, event: &VenueWaitStopped) -> Result<(), ApplyError> {
+        self.venue_queues.end(event.number);
+        self.queue.set_state_of(&event.ticket, TicketState::Waiting)
+    }
+
+    /// Ends the visitor's wait, if they have one, and their call with `outcome`. It must precede the ticket's end.
+    pub(crate) fn end_venue_wait(&mut self, ticket: &Ticket, outcome: CallOutcome) {
+        if let Some(number) = self.number_with_wait(ticket) {
+            self.end_call_and_report(number, outcome);
+            self.venue_queues.end(number);
+        }
+    }
+
+    /// Ends the wait of a visitor who has held seats in `showing`.
+    pub(crate) fn end_venue_wait_with_hold(&mut self, ticket: &Ticket, showing: ShowingIndex) {
+        if let Some((_, call)) = self.call_of(ticket) {
+            let outcome = if call.showing == showing { CallOutcome::Held } else { CallOutcome::HeldOther };
+            self.end_venue_wait(ticket, outcome);
+        }
+    }
+}
