@@ -32,6 +32,12 @@ pub(crate) fn is_on_sale(policy: &Policy, showing: &Showing, at: Timestamp, ende
     !showing.cancelled && !showing.sale_ended && !is_over && allows_sale(policy, showing.starts_at, at)
 }
 
+/// When a showing goes off sale, unless staff end its sale earlier.
+pub(crate) fn sale_end(policy: &Policy, showing: &Showing) -> Timestamp {
+    let cutoff = Timestamp(showing.starts_at.0.saturating_add(i64::from(policy.sold_until_s) * 1_000));
+    cutoff.min(showing.ends_at.unwrap_or(cutoff))
+}
+
 /// Whether a visitor may cancel at `at`: until `cancel_until_s` before the showing starts, and never without
 /// that setting.
 pub(crate) fn allows_cancellation(policy: &Policy, starts_at: Timestamp, at: Timestamp) -> bool {

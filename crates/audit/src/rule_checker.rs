@@ -6,6 +6,7 @@
 
 mod admissions;
 mod bookings;
+mod calls;
 mod channels;
 mod check;
 mod double_sales;
@@ -29,6 +30,7 @@ mod rule;
 mod sale;
 mod seats;
 mod service;
+mod set_aside;
 mod setup;
 mod showings;
 #[cfg(test)]
@@ -36,6 +38,7 @@ mod tests;
 mod tickets;
 mod timers;
 mod timetable;
+mod venue_waits;
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -114,7 +117,7 @@ pub struct AuditTotals {
     pub drawn: u64,
     /// Number of tickets that were numbered in order of arrival, after the draw.
     pub numbered: u64,
-    /// Number of admissions, including repeated admissions of one ticket.
+    /// Number of admissions, including calls and repeated admissions of one ticket.
     pub admitted: u64,
     /// Number of entries into the seat window.
     pub entered: u64,
@@ -126,7 +129,8 @@ pub struct AuditTotals {
     pub returned: u64,
     /// Number of tickets that reached a final state: left, done or spent.
     pub ended: u64,
-    /// The highest number of visitors who were admitted or inside at the same time in one opening.
+    /// The highest number of visitors who were admitted or inside after an admission in one opening. Called visitors
+    /// count once they have entered.
     pub most_in_window: u32,
     /// Number of seats that were put into a hold.
     pub held: u64,

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use usher_events::event::{
-    AdmissionsExpired, Admitted, EndedVisit, TicketState, VisitorEntered, VisitorLeft, VisitorsAdmitted,
-    VisitsEnded,
+    AdmissionsExpired, Admitted, CallOutcome, EndedVisit, TicketState, VisitorEntered, VisitorLeft,
+    VisitorsAdmitted, VisitsEnded,
 };
 use usher_events::ids::Ticket;
 use usher_events::policy::Policy;
@@ -75,7 +75,7 @@ impl SaleState {
             self.admit(check, event, admitted, newest_offer, &mut due);
         }
 
-        let taken = saturating_u32(self.tickets.window_places.len());
+        let taken = saturating_u32(self.window_occupancy());
         let capacity = self.policy.capacity;
         if taken > capacity {
             check.report(ViolationKind::OverCapacity { taken, capacity });
@@ -131,7 +131,7 @@ impl SaleState {
         check.require(count <= allowed, "room under `admissions_per_minute`");
         check.expect_time("next_admission_at", event.next_admission_at, next_at);
 
-        let free = (self.policy.capacity as usize).saturating_sub(self.tickets.window_places.len());
+        let free = (self.policy.capacity as usize).saturating_sub(self.window_occupancy());
         let max_count =
             self.admissible_count(allowed.min(free).min(MAX_ITEMS_PER_EVENT), check.at, !check.is_before_0_4);
         check.require(count <= max_count, "a free seat for each visitor, under `only_while_seats_last`");
@@ -205,6 +205,7 @@ impl SaleState {
             for ticket in tickets {
                 let Some(at) = self.tickets.find(ticket) else { continue };
                 self.check_deadline_passed(check, at, DeadlineKind::Entry);
+                self.end_wait(at, CallOutcome::Missed);
                 self.set_state(check, at, state);
                 let misses = &mut self.tickets.list[at].missed_admission_count;
                 *misses = misses.saturating_add(1);
@@ -248,6 +249,7 @@ impl SaleState {
         for at in self.check_presence_change(check, tickets) {
             let entry = &self.tickets.list[at];
             check.require(entry.state == TicketState::Away, "visitors who are away");
+            check.require(self.waits.get(at).is_none(), "visitors who do not wait for a venue");
             self.set_state(check, at, entry.state_when_present());
         }
     }
@@ -285,8 +287,14 @@ impl SaleState {
         if state != Some(TicketState::Admitted) {
             check.report(ViolationKind::EnteredUnasked { ticket, state });
         }
-        self.set_state(check, at?, TicketState::Inside);
-        self.assign_window_place(at?, ticket, event.leave_by);
+
+        let at = at?;
+        let wait = self.take_wait(at);
+        self.set_state(check, at, TicketState::Inside);
+        self.assign_window_place(at, ticket, event.leave_by);
+        if let Some(wait) = wait.filter(|wait| wait.call.is_some()) {
+            self.insert_wait(at, wait);
+        }
         Some(())
     }
 

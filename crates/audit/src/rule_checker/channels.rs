@@ -20,7 +20,7 @@ impl SaleState {
             self.next_in_turn(self.newest_offer(check.at)).next().is_some()
         };
         check.require(!is_anyone_waiting, "that no visitor is waiting");
-        let choosing = self.tickets.window_places.len().saturating_sub(self.holds.visitors_with_holds);
+        let choosing = self.choosing_count();
         let available = self
             .seats
             .showings

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use hashbrown::HashMap;
 use usher_events::event::{
-    HoldExtended, HoldReleased, HoldSwapped, HoldsExpired, ReleasedHold, SeatsHeld, TicketState,
+    CallOutcome, HoldExtended, HoldReleased, HoldSwapped, HoldsExpired, ReleasedHold, SeatsHeld, TicketState,
 };
 use usher_events::ids::{ExtensionId, HoldId, PaymentId, Ticket};
 use usher_events::plan::SeatLabel;
@@ -276,6 +276,12 @@ impl SaleState {
         self.require_on_sale(check, owner, showing);
         self.require_seats_allowed(check, owner, showing, &seats);
         self.seats.showing(showing).require_priced(check, seats.iter().copied());
+        if self.takes_set_aside_seats(check.at, owner, showing, &[], &seats) {
+            check.report(ViolationKind::SetAsideTaken {
+                ticket: event.ticket,
+                showing: event.showing.clone(),
+            });
+        }
 
         check.expect_time("expires_at", event.expires_at, check.at.plus_s(self.policy.hold_for_s));
         check.expect_time("leave_by", event.leave_by, self.tickets.leave_by(owner, event.expires_at));
@@ -288,6 +294,9 @@ impl SaleState {
         let index = self.add_hold(event.hold, owner, showing, &seats, event.expires_at, &event.fares);
         self.assign_seats(check, index, &seats);
         self.tickets.set_deadline(owner, event.leave_by);
+
+        let is_as_called = self.waits.call_of(owner).is_some_and(|call| call.showing == showing);
+        self.end_wait(owner, if is_as_called { CallOutcome::Held } else { CallOutcome::HeldOther });
         Some(())
     }
 
@@ -357,6 +366,12 @@ impl SaleState {
         }
         if taken > 0 || !freed.is_empty() {
             self.require_seats_allowed(check, owner, showing, &seats);
+            if self.takes_set_aside_seats(check.at, owner, showing, &hold.seats, &seats) {
+                check.report(ViolationKind::SetAsideTaken {
+                    ticket: event.ticket,
+                    showing: shown.id().clone(),
+                });
+            }
         } else {
             check.require(event.fares != hold.details().fares, "a change");
         }

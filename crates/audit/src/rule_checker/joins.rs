@@ -224,7 +224,11 @@ impl SaleState {
         let number = entry.number;
         let misses = entry.missed_admission_count;
         let deadline = self.tickets.window_places.get(&from).map(|slot| slot.deadline);
-        let state = if deadline.is_some() { TicketState::Admitted } else { entry.state_when_present() };
+        let state = match deadline {
+            Some(_) => TicketState::Admitted,
+            None if self.waits.get(from).is_some() => TicketState::Away,
+            None => entry.state_when_present(),
+        };
         check.expect_field("state", &event.state, &state);
         check.expect_field("number", &event.number, &(number > 0).then_some(number));
         if let Some(claimed) = event.number.filter(|claimed| *claimed != number) {
@@ -236,6 +240,7 @@ impl SaleState {
             self.sources.add_ticket(to, origin);
         }
         self.offers.on_ticket_moved(from, to);
+        let wait = self.take_wait(from);
         self.set_state(check, from, TicketState::Left);
 
         if number == 0 {
@@ -246,6 +251,11 @@ impl SaleState {
         if let Some(deadline) = deadline {
             self.set_state(check, to, TicketState::Admitted);
             self.assign_window_place(to, event.to, deadline);
+        }
+        match wait {
+            Some(wait) if wait.call.is_some() => self.insert_wait(to, wait),
+            Some(wait) => self.start_waiting(check, to, wait),
+            None => {}
         }
         Some(())
     }

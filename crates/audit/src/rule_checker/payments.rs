@@ -163,8 +163,15 @@ impl SaleState {
             }
             _ if is_expired && !shown.all_have_holder(&hold.seats, FREE) => RefundReason::SeatsTaken,
             _ if !self.is_within_seat_limit(hold) => RefundReason::TooManySeats,
+            _ if self.is_late_for_set_aside_seats(at, hold) => RefundReason::SeatsTaken,
             _ => return None,
         })
+    }
+
+    /// Whether the hold has expired, and called visitors now need its seats.
+    fn is_late_for_set_aside_seats(&self, at: Timestamp, hold: &Hold) -> bool {
+        hold.state == HoldState::Expired
+            && self.takes_set_aside_seats(at, hold.owner, hold.showing, &[], &hold.seats)
     }
 
     /// Checks that the payment of a hold was not settled before, and returns its hash.
@@ -212,6 +219,10 @@ impl SaleState {
         self.check_confirmer(check, event, hold);
         check.expect_field("showing", &event.showing, shown.id());
         check.expect_field("seats", &event.seats, &held);
+
+        if self.is_late_for_set_aside_seats(check.at, hold) {
+            check.report(ViolationKind::SetAsideTaken { ticket: event.ticket, showing: shown.id().clone() });
+        }
 
         // Ignore `TooManySeats` here: a booking over the seat limit is reported under its own rule, below.
         let reason = self.refund_reason(check, hold, false).filter(|it| *it != RefundReason::TooManySeats);

@@ -32,6 +32,15 @@ impl Offers {
         self.skipped_in_round.get(&index).is_some_and(|round| *round > newest_offer)
     }
 
+    /// Whether the ticket was requeued and skipped, and has had no turn since. Newer seats may be on offer.
+    pub(super) fn has_declined(&self, index: u32) -> bool {
+        self.skipped_in_round.contains_key(&index)
+    }
+
+    pub(super) fn end_skip(&mut self, index: u32) {
+        self.skipped_in_round.remove(&index);
+    }
+
     pub(super) fn on_state_changed(&mut self, index: u32, state: TicketState) {
         if !matches!(state, TicketState::Waiting | TicketState::Away) {
             self.skipped_in_round.remove(&index);
@@ -69,15 +78,20 @@ impl SaleState {
     }
 
     /// Returns the latest skip round (see the module's comment) in which a seat that is now on sale was freed. Reserved
-    /// wheelchair spaces count as on sale.
+    /// wheelchair spaces count as on sale, and seats that are set aside do not.
     pub(super) fn newest_offer(&self, at: Timestamp) -> u32 {
         let showings = self.seats.showings.iter().take_while(|_| !self.offers.skipped_in_round.is_empty());
-        let rounds =
-            showings.filter(|shown| shown.is_on_sale(&self.policy, at, self.seats.ended)).flat_map(|shown| {
-                let freed = shown.freed_in_round.iter();
-                freed.filter(move |(seat, _)| shown.allows_seat(&self.policy, at, **seat, &[], true))
-            });
-        rounds.map(|(_, round)| *round).max().unwrap_or(0)
+        let offering = showings
+            .filter(|shown| !shown.freed_in_round.is_empty() || shown.call_ended_in_round > 0)
+            .filter(|shown| shown.allowed_count(&self.policy, at, self.seats.ended, true) > 0);
+
+        let rounds = offering.flat_map(|shown| {
+            let freed = shown.freed_in_round.iter();
+            let allowed =
+                freed.filter(move |(seat, _)| shown.allows_seat(&self.policy, at, **seat, &[], true));
+            allowed.map(|(_, round)| *round).chain([shown.call_ended_in_round])
+        });
+        rounds.max().unwrap_or(0)
     }
 
     /// Returns the queue number and index of each present ticket that is not skipped, in order of admission.
@@ -86,8 +100,10 @@ impl SaleState {
         present.filter(move |(_, index)| !self.offers.skips(*index, newest_offer))
     }
 
-    fn has_turn_without_hold(&self, index: u32) -> bool {
+    /// Whether the visitor has a turn during which they have held no seats, and none are set aside for them.
+    pub(super) fn has_turn_without_hold(&self, index: u32) -> bool {
         self.tickets.window_places.get(&index).is_some_and(|place| place.seat_choice_count == 0)
+            && self.waits.call_of(index).is_none()
             && self.holds_of_person(index).in_visit.is_empty()
     }
 
@@ -145,6 +161,7 @@ impl SaleState {
         for ticket in event.tickets() {
             check.require_actor(&[ActorKind::visitor(ticket)]);
             let Some(index) = self.tickets.find(ticket) else { continue };
+            check.require(self.waits.call_of(index).is_none(), "a visitor who is not called");
             check.require(
                 self.has_turn_without_hold(index),
                 "a visitor who has held no seats during this turn",
@@ -173,7 +190,7 @@ impl SaleState {
         }
         (self.offers.skipped_in_round, self.offers.skips_end_at) = (HashMap::new(), None);
         for shown in &mut self.seats.showings {
-            (shown.round, shown.freed_in_round) = (0, HashMap::new());
+            (shown.round, shown.call_ended_in_round, shown.freed_in_round) = (0, 0, HashMap::new());
         }
     }
 

@@ -35,6 +35,11 @@ impl SeatReturns {
         !self.seats_to_withhold.is_empty()
     }
 
+    /// How many of a showing's free seats a timer must withhold.
+    pub(super) fn pending_count(&self, showing: u32) -> usize {
+        self.seats_to_withhold.get(&showing).map_or(0, Vec::len)
+    }
+
     pub(super) fn unblock_at(&mut self, time: Timestamp, showing: u32, seats: &[u32]) {
         self.scheduled_unblocks.entry((time, showing)).or_default().extend(seats);
     }
@@ -142,8 +147,9 @@ impl SaleState {
         }
 
         let inside = self.tickets.visit_deadlines.last().map(|(leave_by, _)| *leave_by);
-        let admitted =
-            self.tickets.entry_deadlines.last().map(|(enter_by, _)| enter_by.plus_s(self.policy.stay_for_s));
+        // Called visitors delay withheld seats only once they have entered.
+        let admitted = self.tickets.entry_deadlines.iter().rfind(|(_, it)| self.waits.call_of(*it).is_none());
+        let admitted = admitted.map(|(enter_by, _)| enter_by.plus_s(self.policy.stay_for_s));
         let earliest = inside.into_iter().chain(admitted).fold(check.at, Timestamp::max);
         if until <= earliest {
             check.report(ViolationKind::WithheldTooBriefly {

@@ -107,6 +107,16 @@ pub enum ViolationKind {
     NotInLine { ticket: Ticket, state: Option<TicketState> },
     #[error("ticket {ticket} is recorded with number {told}, but has number {number}")]
     WrongNumber { ticket: Ticket, told: u32, number: u32 },
+    #[error(
+        "number {called} was called before {first}, who waited for the same venue and whose party fitted"
+    )]
+    CalledOutOfOrder { called: u32, first: u32 },
+    #[error("visitors were called for more seats than {showing} had for them")]
+    CalledWithoutSeats { showing: ShowingId },
+    #[error(
+        "ticket {ticket} took seats of {showing} that were set aside for visitors who waited for its venue"
+    )]
+    SetAsideTaken { ticket: Ticket, showing: ShowingId },
     #[error("{taken} visitors were admitted or inside, but the capacity was {capacity}")]
     OverCapacity { taken: u32, capacity: u32 },
     #[error("ticket {ticket} entered while it was {}", api_name(state))]
@@ -222,6 +232,9 @@ impl ViolationKind {
             Self::Numbering { .. } | Self::WrongNumber { .. } => Rule::Numbers,
             Self::Inversion { .. }
             | Self::NotInLine { .. }
+            | Self::CalledOutOfOrder { .. }
+            | Self::CalledWithoutSeats { .. }
+            | Self::SetAsideTaken { .. }
             | Self::WaitlistSkipped { .. }
             | Self::NoWaitlist { .. } => Rule::Order,
             Self::OverCapacity { .. } => Rule::Capacity,

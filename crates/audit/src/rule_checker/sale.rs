@@ -11,6 +11,7 @@ use usher_events::time::Timestamp;
 
 use super::admissions::AdmissionRate;
 use super::bookings::Bookings;
+use super::calls::Calls;
 use super::check::{ActorKind, EventCheck};
 use super::hall_facts::StatedFacts;
 use super::holds::Holds;
@@ -23,6 +24,7 @@ use super::service::SeatService;
 use super::setup::{AnnouncedSchedule, GateState};
 use super::tickets::Tickets;
 use super::timers::TimerState;
+use super::venue_waits::VenueWaits;
 use crate::deadlines::EndedShowings;
 
 /// The state of one opening, rebuilt from its events.
@@ -40,6 +42,8 @@ pub(super) struct SaleState {
     pub(super) sources: Sources,
     pub(super) admission_rate: AdmissionRate,
     pub(super) offers: Offers,
+    pub(super) waits: VenueWaits,
+    pub(super) calls: Calls,
     pub(super) gate: GateState,
     pub(super) seats: SeatInventory,
     pub(super) facts: StatedFacts,
@@ -68,7 +72,10 @@ impl SaleState {
         self.seats.ended = if check.is_before_0_10 { EndedShowings::Sold } else { EndedShowings::NotSold };
         self.check_phase(check);
         self.check_timers(check);
-        self.end_expired_skips(check.at);
+        // A skipped visitor may begin to wait for a venue until an event has ended the skips, so that check comes first.
+        if !matches!(event, Event::VenueWaitStarted(_)) {
+            self.end_expired_skips(check.at);
+        }
 
         let occupancy = self.occupancy_before(check);
         self.dispatch(check);
@@ -76,9 +83,10 @@ impl SaleState {
             self.check_new_overlaps(check, before);
         }
 
-        self.update_seat_service(event);
         self.update_offers(event);
         self.update_pending_returns(check.at);
+        self.update_calls(event);
+        self.update_seat_service(event);
     }
 
     /// Runs the check for the event's type. Returns `None` if the event cannot be applied, which the check
@@ -116,12 +124,12 @@ impl SaleState {
             Event::AdmissionsExpired(event) => self.on_admissions_expired(check, event),
             Event::VisitorsWentAway(event) => self.on_visitors_went_away(check, &event.tickets),
             Event::VisitorsReturned(event) => self.on_visitors_returned(check, &event.tickets),
-            Event::VenueWaitStarted(_)
-            | Event::VenueWaitStopped(_)
-            | Event::VisitorsCalled(_)
-            | Event::CallsEnded(_) => {}
             Event::VisitorWaitlisted(event) => self.on_visitor_waitlisted(check, event.ticket),
             Event::VisitorsRequeued(event) => self.on_visitors_requeued(check, event),
+            Event::VenueWaitStarted(event) => self.on_venue_wait_started(check, event)?,
+            Event::VenueWaitStopped(event) => self.on_venue_wait_stopped(check, event)?,
+            Event::VisitorsCalled(event) => self.on_visitors_called(check, event)?,
+            Event::CallsEnded(event) => self.on_calls_ended(check, event)?,
             Event::TicketsAbandoned(event) => self.on_tickets_abandoned(check, event),
             Event::VisitorEntered(event) => self.on_visitor_entered(check, event)?,
             Event::VisitorLeft(event) => self.on_visitor_left(check, event)?,

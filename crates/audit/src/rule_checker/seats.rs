@@ -16,6 +16,7 @@ use super::check::EventCheck;
 use super::hall::{Hall, SeatRestriction};
 use super::sale::SaleState;
 use super::service::BlockReason;
+use super::set_aside::Promises;
 use crate::deadlines::{self, EndedShowings};
 
 /// The holder value of a free seat. Other seats have `BLOCKED` or the index of their hold, which they keep
@@ -33,7 +34,11 @@ pub(super) struct ShowingSeats {
     pub(super) block_reasons: BTreeMap<u32, BlockReason>,
     /// The seats that are out of service in the showing's hall, with the reasons.
     pub(super) out_of_service: BTreeMap<u32, Arc<str>>,
-    free_count: usize,
+    pub(super) free_count: usize,
+    /// The `free_count` before the current event.
+    earlier_free_count: usize,
+    /// The parties of the open calls. Their seats are still free.
+    pub(super) set_aside: Promises,
     /// The house seats that are on general sale.
     pub(super) released_house_seats: HashSet<u32>,
     pub(super) has_had_booking: bool,
@@ -43,6 +48,8 @@ pub(super) struct ShowingSeats {
     /// For each free seat that was freed while visitors were skipped, the value of the `round` counter at that time. It
     /// determines which skipped visitors have not been offered the seat yet.
     pub(super) freed_in_round: HashMap<u32, u32>,
+    /// The round in which a call last ended. Skipped visitors could not have its seats, so they count as freed then.
+    pub(super) call_ended_in_round: u32,
 }
 
 impl ShowingSeats {
@@ -59,12 +66,16 @@ impl ShowingSeats {
             hall: Arc::clone(hall),
             holders,
             free_count: free,
+            earlier_free_count: 0,
+            set_aside: Promises::default(),
             released_house_seats: released,
             has_had_booking: false,
             round: 0,
             freed_in_round: HashMap::new(),
+            call_ended_in_round: 0,
         };
         shown.set_holder(&hall.initially_blocked, BLOCKED);
+        shown.earlier_free_count = shown.free_count;
         shown
     }
 
@@ -83,6 +94,11 @@ impl ShowingSeats {
                 self.freed_in_round.insert(*seat, self.round);
             }
         }
+    }
+
+    /// Returns by how much the number of free seats has risen since the last call.
+    pub(super) fn take_net_freed(&mut self) -> usize {
+        self.free_count.saturating_sub(std::mem::replace(&mut self.earlier_free_count, self.free_count))
     }
 
     pub(super) fn all_have_holder(&self, seats: &[u32], holder: u32) -> bool {
@@ -123,20 +139,20 @@ impl ShowingSeats {
         }
     }
 
-    /// Returns the number of free seats that any visitor could hold.
+    /// Returns the number of free seats that any visitor could hold, less those that are set aside.
     pub(super) fn available_count(&self, policy: &Policy, at: Timestamp, ended: EndedShowings) -> usize {
         self.allowed_count(policy, at, ended, false)
     }
 
-    /// Returns whether any free seat is or will be on general sale.
+    /// Returns whether any free seat that is not set aside is or will be on general sale.
     pub(super) fn has_public_seat(&self) -> bool {
         let is_kept =
             |seat: &&u32| self.hall.is_house_seat(**seat) && !self.released_house_seats.contains(*seat);
         let free = self.hall.restrictions.keys().filter(|seat| self.holders[**seat as usize] == FREE);
-        !self.showing.cancelled && self.free_count > free.filter(is_kept).count()
+        !self.showing.cancelled && self.free_count > free.filter(is_kept).count() + self.set_aside.seats
     }
 
-    fn allowed_count(
+    pub(super) fn allowed_count(
         &self,
         policy: &Policy,
         at: Timestamp,
@@ -147,8 +163,8 @@ impl ShowingSeats {
             return 0;
         }
         let free = self.hall.restrictions.keys().filter(|seat| self.holders[**seat as usize] == FREE);
-        self.free_count
-            - free.filter(|seat| !self.allows_seat(policy, at, **seat, &[], has_wheelchair)).count()
+        let restricted = free.filter(|seat| !self.allows_seat(policy, at, **seat, &[], has_wheelchair));
+        (self.free_count - restricted.count()).saturating_sub(self.set_aside.seats)
     }
 }
 
@@ -182,8 +198,14 @@ impl SeatInventory {
 }
 
 impl SaleState {
-    /// Returns how many more visitors, up to `max_count`, could each get a seat. One seat is set aside for
-    /// each admitted or inside visitor who holds none.
+    /// Returns how many visitors are admitted or inside, hold no seats, and have none set aside.
+    pub(super) fn choosing_count(&self) -> usize {
+        let with_seats = self.holds.visitors_with_holds + self.waits.open_call_count();
+        self.tickets.window_places.len().saturating_sub(with_seats)
+    }
+
+    /// Returns how many more visitors, up to `max_count`, could each get a seat. Each visitor who is choosing is
+    /// assumed to take one.
     pub(super) fn admissible_count(
         &self,
         max_count: usize,
@@ -193,7 +215,7 @@ impl SaleState {
         if !self.is_limited_by_seats() {
             return max_count;
         }
-        let choosing = self.tickets.window_places.len().saturating_sub(self.holds.visitors_with_holds);
+        let choosing = self.choosing_count();
         let mut left = 0;
         for shown in &self.seats.showings {
             left += shown.allowed_count(&self.policy, at, self.seats.ended, with_wheelchair_spaces);

@@ -208,6 +208,7 @@ impl SaleState {
 
     fn start_admitting(&mut self, at: Timestamp, state: OpeningState) {
         self.state = state;
+        self.calls.end_pause(at);
         self.admission_rate.next_admission_at = self.admission_rate.next_admission_at.max(at);
     }
 }

@@ -154,6 +154,7 @@ impl SaleState {
         self.seats.showings.push(ShowingSeats::new(showing, &hall));
         self.seats.showing(index).require_complete_prices(check);
         hall.release_times.iter().for_each(|(time, seat)| self.returns.unblock_at(*time, index, &[*seat]));
+        self.record_gain(index, check.at);
         Some(())
     }
 
@@ -195,6 +196,11 @@ impl SaleState {
         }
         if after.cancelled && !before.cancelled {
             self.cancel_showing(check, index);
+        }
+
+        let is_moved = after.starts_at != before.starts_at || after.venue != before.venue;
+        if is_moved || before.cancelled && !after.cancelled {
+            self.record_gain(index, check.at);
         }
         Some(())
     }
@@ -239,6 +245,7 @@ impl SaleState {
             old.hall.seats.iter().map(|seat| new.find(seat).filter(|_| !event.fresh)).collect();
         let mut shown = ShowingSeats::new(after, &new);
         shown.has_had_booking = old.has_had_booking;
+        shown.set_aside = old.set_aside;
         shown.released_house_seats = after.released.iter().filter_map(|seat| new.find(seat)).collect();
 
         for ((seat, holder), to) in (0..).zip(&old.holders).zip(&moved) {
@@ -263,6 +270,7 @@ impl SaleState {
         for (time, seat) in new.release_times.iter().filter(|(_, seat)| is_new(*seat)) {
             self.returns.unblock_at(*time, index, &[*seat]);
         }
+        self.record_gain(index, check.at);
         Some(())
     }
 
@@ -306,6 +314,7 @@ impl SaleState {
         self.unblock_manually(check, index, &unblocked);
         let is_blocked = |seat: &u32| self.seats.showing(index).all_have_holder(&[*seat], BLOCKED);
         check.require(!added.iter().any(is_blocked), "that the released seats are unblocked");
+        self.record_gain(index, check.at);
         Some(())
     }
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::hash::BuildHasher;
 
 use hashbrown::{DefaultHashBuilder, HashMap};
-use usher_events::event::TicketState;
+use usher_events::event::{CallOutcome, TicketState};
 use usher_events::ids::Ticket;
 use usher_events::time::Timestamp;
 
@@ -223,9 +223,17 @@ impl Tickets {
 }
 
 impl SaleState {
+    /// Returns how many visitors count against the capacity. A called visitor does once they have entered.
+    pub(super) fn window_occupancy(&self) -> usize {
+        (self.tickets.window_places.len() + self.waits.entered_count)
+            .saturating_sub(self.waits.open_call_count())
+    }
+
     /// Moves a ticket to `state`. If that is admitted or inside, the caller must then call
-    /// [`Self::assign_window_place`].
+    /// [`Self::assign_window_place`]. This ends a wait for a venue, so take out one that is to continue.
     pub(super) fn set_state(&mut self, check: &mut EventCheck<'_>, index: u32, state: TicketState) {
+        self.end_wait(index, CallOutcome::Left);
+
         let tickets = &mut self.tickets;
         let entry = &mut tickets.list[index];
         let before = std::mem::replace(&mut entry.state, state);

@@ -27,8 +27,10 @@ impl SaleState {
         let is_timer = check.actor_kind == ActorKind::Timer;
         let in_a_row = self.timers.consecutive_event_count;
         self.timers.consecutive_event_count = if is_timer { in_a_row.saturating_add(1) } else { 0 };
-        // The admission timer runs last, so all other due timers must have run before it.
-        let comes_after_timers = !is_timer || matches!(check.recorded.event, Event::VisitorsAdmitted(_));
+        // The timers that call and admit run last, in that order, so all other due timers must have run before them.
+        let is_call = matches!(check.recorded.event, Event::VisitorsCalled(_));
+        let comes_after_timers =
+            !is_timer || is_call || matches!(check.recorded.event, Event::VisitorsAdmitted(_));
         // No timer runs while the draw is being computed.
         let is_drawing = self.state != OpeningState::Scheduled && !self.lobby.is_drawn;
         if !self.is_scheduled
@@ -39,18 +41,20 @@ impl SaleState {
         {
             return;
         }
-        let overdue = self.service.due_event().or_else(|| self.first_overdue_event(check.at));
+        let overdue = self.service.due_event().or_else(|| self.first_overdue_event(check.at, is_call));
         if let Some(missing) = overdue.filter(|_| !self.timers.is_skipped_timer_reported) {
             check.report_earlier(ViolationKind::TimerSkipped { event: check.recorded.event.kind(), missing });
         }
         self.timers.is_skipped_timer_reported = overdue.is_some();
     }
 
-    /// Returns the type of the first event that a timer should have written by `now`, if any.
-    fn first_overdue_event(&self, now: Timestamp) -> Option<&'static str> {
+    /// Returns the type of the first event that a timer should have written by `now`, if any. Calls that are due do
+    /// not count if the current event `is_call`.
+    fn first_overdue_event(&mut self, now: Timestamp, is_call: bool) -> Option<&'static str> {
         use OpeningState::{Closed, Drawing, Open, Paused, Scheduled};
         let is_due = |deadline: Option<Timestamp>| deadline.is_some_and(|deadline| deadline <= now);
         let earlier = [
+            ("CallsEnded", self.has_calls_to_end(now)),
             ("LobbyClosed", self.state == Scheduled && self.schedule.opens_at <= now),
             ("OpeningOpened", self.state == Drawing),
             ("OpeningDrained", matches!(self.state, Open | Paused) && is_due(self.schedule.drains_at)),
@@ -62,6 +66,7 @@ impl SaleState {
             ("AdmissionsExpired", is_due(self.tickets.entry_deadlines.first().map(|(time, _)| *time))),
             ("VisitsEnded", is_due(self.tickets.visit_deadlines.first().map(|(time, _)| *time))),
             ("OpeningClosed", !matches!(self.state, Scheduled | Closed) && self.schedule.closes_at <= now),
+            ("VisitorsCalled", !is_call && self.next_calling_showing(now).is_some()),
         ];
 
         // During an upgrade, the writer defers a booking cancellation that older instances could not read,
