@@ -159,7 +159,8 @@ const waitingRoomMessages = {
   missingText: "Prüfen Sie die Adresse.",
   loading: "Einen Moment…",
   offline: "Keine Verbindung. Ihr Platz bleibt; wir versuchen es von selbst wieder.",
-  noConnection: "Keine Verbindung.",
+  noConnection: "Keine Verbindung. Wir versuchen es von selbst wieder.",
+  busyWithoutPlace: "Gerade ist viel los. Wir versuchen es von selbst wieder.",
   queuedTitle: "Sie sind in der Warteschlange",
   interrupted:
     "Der Dienst ist unterbrochen. Ihr Platz in der Schlange und reservierte Plätze bleiben; es geht von selbst weiter.",
@@ -325,7 +326,7 @@ const seatWindowMessages = {
   releaseLate: "Ihre Zeit ist um oder fast um. Nach der Freigabe können Sie vielleicht keine anderen Plätze sichern.",
   released: "Sie haben die Plätze freigegeben.",
   holdLost: (seats) => `Ihre Reservierung für ${seats} wurde aufgehoben.`,
-  expired: (seats) => `Die Zeit für ${seats} ist um; die Plätze sind frei für andere.`,
+  expired: (seats) => `Die Zeit für ${seats} ist um; die Plätze sind nicht mehr gesichert.`,
   payText: "Bezahlt wird beim Veranstalter. Sobald er bestätigt, erscheint Ihre Buchung hier von selbst.",
   payWaiting: "Warten auf die Zahlung…",
   pay: "Zur Zahlung",
@@ -382,11 +383,6 @@ const seatWindowMessages = {
   newCode:
     "Dieses Ticket hat einen neuen Code und eine neue Buchungsnummer. Früher gespeicherte oder gesendete Kopien gelten nicht mehr.",
   cancelBooking: "Buchung stornieren",
-  cancelSure: "Diese Buchung stornieren?",
-  cancelText: "Ihre Plätze werden frei für andere. Das lässt sich nicht zurücknehmen.",
-  cancelMoney: "Der Veranstalter erfährt davon und zahlt nach seinen Bedingungen zurück.",
-  cancelStay: "Behalten",
-  cancelGo: "Stornieren",
   cancelled: "Diese Buchung ist storniert.",
   bookingCancelled: (showings) => `Ihre Buchung für ${showings} wurde storniert.`,
   exchanged: "Diese Buchung ist umgetauscht.",
@@ -398,16 +394,12 @@ const seatWindowMessages = {
   dismiss: "OK",
   alreadyIn:
     "Diese Buchung lässt sich hier nicht stornieren, weil das Ticket schon am Einlass benutzt wurde. Bitte wenden Sie sich an die Kasse.",
-  refundDue: "Der Veranstalter erstattet, was Sie bezahlt haben.",
-  refund: "Die Buchung kam nicht zustande. Was bezahlt ist, muss zurückgezahlt werden.",
   refused: "Das ging nicht.",
   tooLate: "Gesicherte Plätze können Sie noch buchen, aber keine anderen mehr wählen.",
   tooOften: "Sie haben so oft gewählt, dass wir keine weiteren Plätze sichern. Die gesicherten bleiben Ihre.",
   noMoreTime: "Für diese Plätze gibt es keine weitere Zeit.",
   over: "Die Zeit für diese Plätze ist um; sie sind frei für andere.",
   loading: "Der Saal wird gezeichnet…",
-  leaveSure: "Ohne Buchung gehen?",
-  leaveText: "Ihre Plätze werden frei für andere, und Ihre Reihe ist vorbei.",
   stay: "Bleiben",
 };
 

@@ -160,7 +160,8 @@ const waitingRoomMessages = {
   missingText: "Check the address.",
   loading: "One moment…",
   offline: "No connection. Your place is kept; trying again by itself.",
-  noConnection: "No connection.",
+  noConnection: "No connection. Trying again by itself.",
+  busyWithoutPlace: "The service is busy. Trying again by itself.",
   queuedTitle: "You are in line",
   interrupted: "The service is interrupted. Your place and any held seats are kept, and this page continues by itself.",
   updatesDelayed: "Live updates are delayed. Your place is kept, and this page still tells you when it is your turn.",
@@ -324,7 +325,7 @@ const seatWindowMessages = {
   releaseLate: "Your time to choose is up, or nearly. If you release these seats, you may not be able to hold others.",
   released: "You released the seats.",
   holdLost: (seats) => `Your hold on ${seats} was released.`,
-  expired: (seats) => `Your time to book ${seats} is over; the seats are free for others.`,
+  expired: (seats) => `Your time to book ${seats} is over, and the hold has ended.`,
   payText: "The organiser's shop takes the payment. As soon as it confirms, your booking appears here by itself.",
   payWaiting: "Waiting for the payment…",
   pay: "Go to payment",
@@ -379,11 +380,6 @@ const seatWindowMessages = {
     "This ticket's code was replaced and is no longer valid. Get the new one from the person who booked, or from the organiser.",
   newCode: "This ticket has a new code and reference. Copies that you saved or sent earlier are no longer valid.",
   cancelBooking: "Cancel the booking",
-  cancelSure: "Cancel this booking?",
-  cancelText: "Your seats become free for others. This cannot be taken back.",
-  cancelMoney: "The organiser is told, and pays back by their terms.",
-  cancelStay: "Keep it",
-  cancelGo: "Cancel it",
   cancelled: "This booking was cancelled.",
   bookingCancelled: (showings) => `Your booking for ${showings} was cancelled.`,
   exchanged: "This booking was exchanged.",
@@ -395,8 +391,6 @@ const seatWindowMessages = {
   dismiss: "OK",
   alreadyIn:
     "This booking cannot be cancelled here, because its ticket was already used at the door. Please ask the box office.",
-  refundDue: "The organiser refunds what you paid.",
-  refund: "The booking did not come about. What was paid must be paid back.",
   refused: "This could not be done.",
   tooLate: "You may still book the seats that are held for you, but choose no others.",
   tooOften:
@@ -404,8 +398,6 @@ const seatWindowMessages = {
   noMoreTime: "There is no more time to be had for these seats.",
   over: "The time for these seats is over; they are free for others.",
   loading: "The hall is being drawn…",
-  leaveSure: "Leave without booking?",
-  leaveText: "Your seats become free for others, and your place is used up.",
   stay: "Stay",
 };
 

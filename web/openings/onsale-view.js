@@ -97,6 +97,12 @@ function displayOf(language, { status, programme, sold_out_venues: soldOut }, { 
   };
 }
 
+/** Whether a visitor who comes now has to wait for a turn. @param {any} status */
+export function hasQueue(status) {
+  const state = displayedState(status);
+  return ["scheduled", "paused"].includes(state) || (state === "open" && status.waiting > 0);
+}
+
 /** The button says "Get in line" only where it does so. @param {Language} language @param {any} status
  * @param {Context} context */
 function actionOf({ tag, messages }, status, { onlyShowing, places }) {
@@ -107,8 +113,7 @@ function actionOf({ tag, messages }, status, { onlyShowing, places }) {
   const details = { href: path, text: startMessages[tag].details };
   if (state !== "scheduled" && onlyShowing?.available === 0) return details;
 
-  const hasLine = ["scheduled", "paused"].includes(state) || (state === "open" && status.waiting > 0);
-  if (hasLine) return { href: `${path}?join=true`, text: messages.page.join };
+  if (hasQueue(status)) return { href: `${path}?join=true`, text: messages.page.join };
   if (state !== "open" || status.seats.free === 0) return details;
   return { href: onlyShowing ? `${path}?showing=${onlyShowing.showing}` : path, text: messages.page.chooseSeats };
 }

@@ -53,7 +53,7 @@ export class ShowtimesView {
     this.#more = this.area.appendChild(button("more", "", showMore, { class: "link" }));
   }
 
-  /** @param {Language} language @param {{now: number, lead?: string, hasPlace: boolean}} page */
+  /** @param {Language} language @param {{now: number, lead?: string, mustQueue: boolean}} page */
   render(language, page) {
     const words = startMessages[language.tag];
     const { isByFilm, isLoading, result } = this.#showtimes;
@@ -63,8 +63,8 @@ export class ShowtimesView {
     setText(this.#byFilm, words.byFilm);
     this.#byCinema.setAttribute("aria-pressed", String(!isByFilm));
     this.#byFilm.setAttribute("aria-pressed", String(isByFilm));
-    const hasSeats = result?.showings.some(({ available }) => available > 0);
-    setText(this.#hint, !isOffered && page.lead && !page.hasPlace && hasSeats ? words.hint : null);
+    const hasSeats = result?.showings.some(({ opening, available }) => opening === page.lead && available > 0);
+    setText(this.#hint, !isOffered && page.mustQueue && hasSeats ? words.hint : null);
     setText(this.#more, result?.next ? language.messages.seats.showMore : null);
 
     this.#cards.setAttribute("aria-busy", String(isLoading));

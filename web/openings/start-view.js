@@ -1,7 +1,7 @@
 // @ts-check
 // Lays out the start page. It builds on the elements of the HTML, which can be an older release's during a rolling release.
 
-import { OnsaleView } from "./onsale-view.js";
+import { OnsaleView, hasQueue } from "./onsale-view.js";
 import { openingRow } from "./opening-list.js";
 import { startMessages } from "./start-messages.js";
 import { ticketRow, withCurrentVenueName } from "./ticket-list.js";
@@ -94,8 +94,8 @@ export class StartView {
     this.#choice.render(tag, !isSingle && !(hasTimes && this.#showtimes.isByFilm));
     this.#showtimesView.switcher.hidden = !hasTimes || !this.#choice.isOffered;
     this.#showtimesView.area.hidden = !hasTimes || state === "failed";
-    const hasPlace = this.#places.openings.length > 0;
-    this.#showtimesView.render(language, { now, lead: lead?.status.opening, hasPlace });
+    const mustQueue = Boolean(lead && hasQueue(lead.status)) && this.#places.openings.length === 0;
+    this.#showtimesView.render(language, { now, lead: lead?.status.opening, mustQueue });
     this.#renderFacts(language, isSingle ? lead?.status : undefined);
 
     const missing = state === "ready" && !plainList && this.#missingChoice;

@@ -1,6 +1,9 @@
 // @ts-check
 // Formats a booking as an iCalendar event (RFC 5545).
 
+/** `SEQUENCE` counts seconds from here, so that it fits into 32 bits until 2088. */
+const SEQUENCE_EPOCH_MS = Date.UTC(2020, 0);
+
 /** @param {string} text */
 const escapeText = (text) => text.replace(/[\\;,]/g, "\\$&").replace(/\r\n?|\n/g, "\\n");
 /** @param {number} ms */
@@ -21,10 +24,13 @@ function foldLine(line) {
 }
 
 /**
- * @param {{id: string, title: string, where: string, note: string, url?: string, startsAt: number, endsAt: number | null, now: number}} entry
+ * Of two entries with one id, calendars keep the one with the higher `SEQUENCE`. A device cannot count a booking's
+ * changes, because it may have missed some, so that number is `now`: the server's time at which the entry was true.
+ * @param {{id: string, title: string, where: string, note: string, url?: string, startsAt: number, endsAt: number | null,
+ *   isCancelled?: boolean, now: number}} entry
  * @returns {string}
  */
-export function calendar({ id, title, where, note, url, startsAt, endsAt, now }) {
+export function calendar({ id, title, where, note, url, startsAt, endsAt, isCancelled, now }) {
   const lines = [
     "BEGIN:VCALENDAR",
     "VERSION:2.0",
@@ -32,6 +38,8 @@ export function calendar({ id, title, where, note, url, startsAt, endsAt, now })
     "BEGIN:VEVENT",
     `UID:${id}`,
     `DTSTAMP:${formatUtcTimestamp(now)}`,
+    `SEQUENCE:${Math.max(Math.floor((now - SEQUENCE_EPOCH_MS) / 1_000), 0)}`,
+    `STATUS:${isCancelled ? "CANCELLED" : "CONFIRMED"}`,
     `DTSTART:${formatUtcTimestamp(startsAt)}`,
     ...(endsAt ? [`DTEND:${formatUtcTimestamp(endsAt)}`] : []),
     `SUMMARY:${escapeText(title)}`,

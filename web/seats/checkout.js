@@ -3,11 +3,14 @@
 import { HoldSchedule } from "./hold-schedule.js";
 import { Holds } from "./holds.js";
 import { Purchase } from "./purchase.js";
+import { purchaseMessages } from "./purchase-messages.js";
 import { seatsInNotice } from "./purchase-news.js";
+import { cancellationMoney, findLateRefund } from "./refunds.js";
 import { TicketPoll } from "./ticket-poll.js";
 import { newest } from "../shared/as-of.js";
 import { Problem } from "../shared/session.js";
 import { clearFragment, redirectWithPass, ticketCode } from "../shared/onward.js";
+import { sentences } from "../shared/words.js";
 
 /** The largest expected error in the page's estimate of the server's time. */
 const MAX_CLOCK_SKEW_MS = 60_000;
@@ -37,6 +40,17 @@ export class Checkout {
     return !this.#hasFoundAll && Boolean(ticketCode() || this.session.recall("codes")?.length);
   }
 
+  /** The title and text of the question before a visitor leaves who would release seats. */
+  get leaveQuestion() {
+    const { tag, booked, auditorium } = this.page;
+    const messages = purchaseMessages[tag];
+    if (booked.length === 0) return [messages.leaveSure, messages.leaveText];
+
+    const released = this.holds.live.filter(({ payBy }) => !payBy);
+    const seats = released.map((holdRecord) => new Purchase(this.page, holdRecord, auditorium).names);
+    return [messages.leaveBookedSure, messages.leaveBooked(seats.join("; "))];
+  }
+
   /** Runs `action` unless another one is in progress. A refusal is shown as a notice, unless `onRefused` handles it. */
   async doing(action, onRefused = () => false) {
     if (this.busy) return;
@@ -62,7 +76,7 @@ export class Checkout {
     const texts = {
       "sale-over": () => words.saleOver,
       "too-many-seats": () => words.enough(problem.document.max_seats),
-      "refund-due": () => words.refund,
+      "refund-due": () => purchaseMessages[tag].refund,
       "too-late-to-hold": () => words.tooLate,
       "too-many-choices": () => words.tooOften,
       "no-more-extensions": () => words.noMoreTime,
@@ -103,13 +117,17 @@ export class Checkout {
   }
 
   async cancel(holdRecord) {
-    const { words, status } = this.page;
-    const isPaid = status.rules.payment === "merchant" || holdRecord.paidAt;
-    const text = isPaid ? `${words.cancelText} ${words.cancelMoney}` : words.cancelText;
-    if (!(await this.page.sure(words.cancelSure, text, words.cancelStay, words.cancelGo))) return;
+    const { tag, status } = this.page;
+    const { cancelSure, cancelText, cancelStay, cancelGo } = purchaseMessages[tag];
+    const sale = { places: holdRecord.places, paysInShop: status.rules.payment === "merchant" };
+    const text = sentences([cancelText, cancellationMoney(tag, holdRecord, sale)]);
+    if (!(await this.page.sure(cancelSure, text, cancelStay, cancelGo))) return;
+
     await this.doing(async () => {
+      const wasDue = Boolean(holdRecord.booking.due);
       await this.holds.cancel(holdRecord);
-      await this.page.onTicket(holdRecord.asOf);
+      // Staff may have taken the payment since the booking was last read, and only the view says so.
+      await Promise.all([wasDue && this.look(holdRecord), this.page.onTicket(holdRecord.asOf)]);
     });
   }
 
@@ -136,8 +154,8 @@ export class Checkout {
     if (!this.page.visit.place.isOver) await this.page.onTicket(holdRecord.booking.as_of ?? holdRecord.asOf);
     this.page.update();
     const bookedNow = (words) => words.bookedNow(seatsInNotice(this.page, holdRecord));
-    // The page goes on to the next hold, which must not look like a booking that failed.
-    if (this.holds.live.length > 0) this.page.notice(bookedNow);
+    // A payment can arrive while the visitor looks at another hold.
+    if (this.page.showsHold) this.page.notice(bookedNow);
     else this.page.say(bookedNow(this.page.words));
     document.getElementById(`booking-${holdRecord.booking.booking}`)?.focus();
   }
@@ -188,9 +206,9 @@ export class Checkout {
   }
 
   async release(holdRecord) {
-    const { words } = this.page;
+    const { words, tag } = this.page;
     const warning = holdRecord.payBy
-      ? `${words.cancelText} ${words.payingLate}`
+      ? `${purchaseMessages[tag].cancelText} ${words.payingLate}`
       : this.page.holdDeadline.isNear && words.releaseLate;
     if (warning && !(await this.page.sure(words.release, warning, words.stay, words.release))) return;
 
@@ -216,7 +234,7 @@ export class Checkout {
     }
     // A hold that the visitor released on this page has already been removed from `holds.all`.
     if (["expired", "released"].includes(holdRecord.state) && this.holds.all.includes(holdRecord))
-      this.#handleEndedHold(holdRecord, previousState);
+      await this.#handleEndedHold(holdRecord, previousState);
     if (previousState === "expired" && holdRecord.booking) this.page.notice(null);
     if (previousState !== "unknown" && !hadBooking && holdRecord.booking)
       await this.#handleBookedHold(holdRecord, endsVisit);
@@ -227,16 +245,32 @@ export class Checkout {
     this.page.update();
   }
 
-  #handleEndedHold(holdRecord, previousState) {
-    const sinceExpiryMs = this.session.now() - Date.parse(holdRecord.expiresAt);
+  async #handleEndedHold(holdRecord, previousState) {
+    if (previousState !== holdRecord.state && !holdRecord.refund) this.#reportEnd(holdRecord, previousState);
+
+    // Without this, the page would show the hold for as long as the history takes.
+    this.page.update();
+    const refund = await findLateRefund(this.session, holdRecord);
+    if (holdRecord.state === "booked") return;
+
+    if (refund) {
+      this.holds.noteRefund(holdRecord, refund);
+      this.page.notice(null);
+    }
     this.#schedule.forgetIfFinal(holdRecord, this.page.status);
-    if (previousState === holdRecord.state) return;
+  }
+
+  #reportEnd(holdRecord, previousState) {
+    const sinceExpiryMs = this.session.now() - Date.parse(holdRecord.expiresAt);
+    const mayBePaid = Boolean(holdRecord.paymentId || holdRecord.payBy);
     // Cancelling a showing expires its holds ahead of time.
     const isCutShort =
       sinceExpiryMs < -MAX_CLOCK_SKEW_MS || this.page.auditorium.showingOf(holdRecord.showing)?.cancelled;
     if (holdRecord.state === "released" || isCutShort) this.holds.rememberLost(holdRecord);
     else if (previousState === "live" || holdRecord.wasPaying)
-      this.page.notice((words) => words.expired(seatsInNotice(this.page, holdRecord)));
+      this.page.notice((words) =>
+        sentences([words.expired(seatsInNotice(this.page, holdRecord)), mayBePaid && words.payingLate]),
+      );
   }
 
   /** Takes over what another tab has held, booked or released. */

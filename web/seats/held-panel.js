@@ -3,7 +3,9 @@
 
 import { total } from "./choice.js";
 import { button, element, fill as renderIfChanged, say as setText } from "./element.js";
+import { isOverdue } from "./hold-screen.js";
 import { Purchase, definitionList, typeMenu, warnings } from "./purchase.js";
+import { purchaseMessages } from "./purchase-messages.js";
 import { beginning as formatStart } from "./showings.js";
 import { organiserUrl } from "../shared/onward.js";
 import { showingName } from "../shared/showing-name.js";
@@ -21,6 +23,7 @@ const MAX_STICKY_MENUS = 4;
  * @property {import("./auditorium.js").Auditorium} auditorium
  * @property {import("./checkout.js").Checkout} checkout
  * @property {(holdRecord: any) => string[]} changesOf
+ * @property {(holdRecord: any) => any[]} lastPlaces
  * @property {(holdRecord: any) => boolean} isPast
  * @property {typeof import("./ticket-keeping.js").keepingControls} [keepingControls] Loaded with the first ticket.
  */
@@ -43,6 +46,7 @@ export function showHeld(context, holds, { current, isBeingPaid, onShow }) {
     holdRecord === current,
     holdRecord.places,
     holdRecord.expiresAt,
+    isOverdue(holdRecord, now),
     holdRecord.payBy,
     holdRecord.paying,
     isBeingPaid(holdRecord),
@@ -64,7 +68,7 @@ export function showHeld(context, holds, { current, isBeingPaid, onShow }) {
  * @param {(holdRecord: any) => void} onShow
  */
 function otherHoldSection(context, holdRecord, onShow) {
-  const { words, tag, auditorium, checkout } = context;
+  const { words, tag, now, auditorium, checkout } = context;
   const { hold, payBy, expiresAt } = holdRecord;
   const { names, showing } = new Purchase(context, holdRecord, auditorium);
   const link = (/** @type {string} */ name, /** @type {string} */ text, /** @type {() => void} */ onClick) =>
@@ -76,7 +80,11 @@ function otherHoldSection(context, holdRecord, onShow) {
     element(
       "p",
       { id: `other-hold-${hold}` },
-      element("b", {}, words.stillHeld(names)),
+      element(
+        "b",
+        {},
+        isOverdue(holdRecord, now) ? `${purchaseMessages[tag].overdue}: ${names}` : words.stillHeld(names),
+      ),
       element("br"),
       showing ? `${formatStart(tag, showing)} · ${showingName(tag, showing)}` : "",
     ),
@@ -96,9 +104,10 @@ function otherHoldSection(context, holdRecord, onShow) {
  * @param {boolean} isBeingPaid
  */
 function holdSection(context, holdRecord, isBeingPaid) {
-  const { words, tag, status, auditorium, checkout, changesOf } = context;
+  const { words, tag, status, now, auditorium, checkout, changesOf } = context;
   const { hold, payBy, expiresAt } = holdRecord;
   const purchase = new Purchase(context, holdRecord, auditorium);
+  const title = isOverdue(holdRecord, now) ? words.seats : words.heldTitle;
   const isShowingActive = !purchase.showing?.cancelled;
   const prices = priceRows(context, holdRecord, purchase);
   // The ticket type menus are in the same bar as the booking button, so that nobody books without seeing them.
@@ -113,7 +122,7 @@ function holdSection(context, holdRecord, isBeingPaid) {
   return element(
     "section",
     { class: "held", "aria-labelledby": `held-${hold}`, "data-hold": hold },
-    element("h2", { id: `held-${hold}`, tabIndex: -1 }, `${words.heldTitle}: ${purchase.names}`),
+    element("h2", { id: `held-${hold}`, tabIndex: -1 }, `${title}: ${purchase.names}`),
     ...warnings([...changesOf(holdRecord), purchase.kindNotes.join(" ")].filter(Boolean)),
     hasMenus || prices.length === 0 ? null : definitionList(prices),
     definitionList(

@@ -24,7 +24,7 @@ export class Holds {
   extensionsLeft = 0;
   /** Tickets that were sent to this device: not its visitor's to change. */
   found = [];
-  /** The last hold that ended ahead of time, as `{showing, places, wasPaying}`, until the visitor moves on. */
+  /** The last hold that ended ahead of time or whose late payment is refunded, as `{showing, places, wasPaying, refund}`, until the visitor moves on. */
   lost;
   #replacedLink = null;
   /** For each hold, the read that is under way, and the one that follows it. */
@@ -118,6 +118,7 @@ export class Holds {
     kept.paidAt = booking.paid_at ?? kept.paidAt;
     Object.assign(kept, { booking, state: "booked", showing, seats, places, asOf: booking.as_of, checkedAt: Date.now() });
     const isCodeOutdated = kept.code && kept.code.of !== contentOf(booking);
+    if (!kept.isBooked) for (const other of this.all) if (other !== kept && !other.isBooked) this.#keep(other, { isLeftOver: true });
     this.#keep(kept, { bookingId: booking.booking, isBooked: true, ...(isCodeOutdated && { code: undefined }) });
     // A late payment has booked the seats after all.
     if (this.lost?.wasPaying && (this.lost.hold ?? kept.hold) === kept.hold) this.forgetLost();
@@ -158,6 +159,15 @@ export class Holds {
   /** The visitor has seen that a booking was cancelled, and moves on. */
   dismiss(kept) { this.#keep(kept, { isDismissed: true }); }
 
+  /** The visitor has returned to a hold that was left over when they booked another. */
+  resume(kept) { if (kept.isLeftOver) this.#keep(kept, { isLeftOver: false }); }
+
+  /** An expired hold's payment has arrived, and is refunded for the reason `refund`. */
+  noteRefund(kept, refund) {
+    this.#keep(kept, { refund });
+    this.rememberLost(kept);
+  }
+
   /** Stores which bookings and lost hold are for a cancelled showing. Once it is reinstated, no response says so. */
   noteCancelledShowings(auditorium) {
     const isNews = ({ showing, wasCalledOff, isOwnCancellation }) => !wasCalledOff && !isOwnCancellation && auditorium.showingOf(showing)?.cancelled;
@@ -165,8 +175,8 @@ export class Holds {
     if (this.lost && isNews(this.lost)) this.rememberLost({ ...this.lost, wasCalledOff: true });
   }
 
-  rememberLost({ hold, showing, places, wasPaying, wasCalledOff }) {
-    this.lost = { hold, showing, places, wasPaying, wasCalledOff };
+  rememberLost({ hold, showing, places, wasPaying, wasCalledOff, refund }) {
+    this.lost = { hold, showing, places, wasPaying, wasCalledOff, refund };
     this.session.remember("lost", this.lost);
   }
 
@@ -246,8 +256,8 @@ export class Holds {
       return { booking: { booking, reference, due, check_ins, state: "booked" }, showing, seats, places, code: { code, qr, size }, isFound: true };
     } catch (problem) {
       if (problem.kind !== "booking-cancelled") throw problem;
-      const { showing, reference } = payloadOf(code);
-      const booking = await withNewShowing(this.session, { booking: reference, reference, state: "cancelled", exchanged_for: problem.document.exchanged_for });
+      const { showing, reference, booking: id = reference } = payloadOf(code);
+      const booking = await withNewShowing(this.session, { booking: id, reference, state: "cancelled", exchanged_for: problem.document.exchanged_for });
       return { booking, showing, seats: [], places: [], isFound: true };
     }
   }

@@ -5,7 +5,7 @@ import { takePaymentResult } from "../shared/onward.js";
 
 export class PaymentReturn {
   /** Whether the shop has reported that nothing was paid. */
-  hasFailed = false;
+  #hasFailed = false;
   /** A shop sends buyers on after a payment, so whoever used the Back button has probably not paid. */
   #wentBack =
     /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"))[0]?.type ===
@@ -15,8 +15,12 @@ export class PaymentReturn {
     addEventListener("pageshow", ({ persisted }) => (this.#wentBack ||= persisted));
   }
 
-  /** @param {{paying?: boolean}} hold */
-  isBeingPaid = ({ paying }) => Boolean(paying) && !this.hasFailed && !this.#wentBack;
+  /** A failure clears `paymentId`, so a hold that has one again is in a later attempt.
+   * @param {{paying?: boolean, paymentId?: string}} hold */
+  mayBePaid = ({ paying, paymentId }) => Boolean(paying) && (!this.#hasFailed || Boolean(paymentId));
+
+  /** @param {{paying?: boolean, paymentId?: string}} hold */
+  isBeingPaid = (hold) => this.mayBePaid(hold) && !this.#wentBack;
 
   /**
    * Takes the shop's result from the address, and returns the notice of a failure.
@@ -25,8 +29,8 @@ export class PaymentReturn {
    */
   take({ payFailed }, holds) {
     const result = takePaymentResult() ?? "";
-    this.hasFailed = Object.keys(payFailed).includes(result);
-    if (!this.hasFailed) return null;
+    this.#hasFailed = Object.keys(payFailed).includes(result);
+    if (!this.#hasFailed) return null;
     holds.forgetPayments();
     // Payment apps often return in another browser, which does not have the hold.
     const isHeldHere = holds.all.some(({ isBooked }) => !isBooked);

@@ -31,6 +31,8 @@ export class ProgrammeView {
   /** Set in a sale at several venues, once its script has loaded.
    * @type {import("../venues/venue-programme.js").VenueProgramme | null} */
   venues = null;
+  /** Called before the programme opens, so that the seat window can put the visitor's own seats aside. */
+  onOpen = () => {};
   /** @type {Page} */
   #page = { words: null, tag: "en", status: null, isShown: false, showsShowing: false, view: "" };
   /** Whether the visitor has asked for the programme, although a showing is selected. */
@@ -77,7 +79,7 @@ export class ProgrammeView {
     this.#counts = new SeatCounts(auditorium);
     this.#otherTime = new OtherTime(auditorium, { onChange, onPick: (showing) => this.#pickOtherTime(showing) });
     addEventListener("popstate", ({ state }) => {
-      if (state === "programme") this.#open();
+      if (state === "programme") this.#goBack();
       else if (state === "hall") this.#close();
     });
     document.addEventListener("visibilitychange", () => this.#pollIfUncovered());
@@ -131,6 +133,8 @@ export class ProgrammeView {
     if (page.view === "mine") this.#isRequested = false;
     if (page.view === "map" && this.auditorium.hall) this.#hasSeenMap = true;
     const hasEntered = page.view === "programme" && this.#page.view === "";
+    if (page.view === "mine" && this.#page.view === "programme" && history.state === "programme")
+      this.#addHistoryEntry();
     this.#page = page;
     if (hasEntered) this.#lookForSeats();
     $("programme").hidden = !page.isShown;
@@ -153,7 +157,14 @@ export class ProgrammeView {
     return this.#cache;
   }
 
+  /** A visitor who can choose no seats any more has no programme, so Back leads on to the page before it. */
+  #goBack() {
+    this.#open();
+    if (!this.#page.isShown) history.back();
+  }
+
   #open() {
+    this.onOpen();
     this.#isRequested = true;
     this.#keepsDay = false;
     const { auditorium } = this;
@@ -162,12 +173,14 @@ export class ProgrammeView {
     $("programme-title").focus();
   }
 
+  /** The hall and the visitor's own seats get one entry in the browser's history, so that Back returns to the programme. */
+  #addHistoryEntry() {
+    history.replaceState("programme", "");
+    history.pushState("hall", "");
+  }
+
   #close() {
-    // The hall gets one entry in the browser's history, so that Back returns to the programme.
-    if (history.state !== "hall") {
-      history.replaceState("programme", "");
-      history.pushState("hall", "");
-    }
+    if (history.state !== "hall") this.#addHistoryEntry();
     this.#isRequested = false;
     this.onChange();
     scrollTo(0, 0);

@@ -28,6 +28,12 @@ export class PurchaseChanges {
     });
   }
 
+  /** A booking's seats with their prices. The server lists none once it is cancelled, so these are the last that
+   * this device saw. @param {any} record An element of `Holds.all` or `Holds.found`. */
+  lastPlaces({ hold, booking, places }) {
+    return places.length > 0 ? places : (this.#session.recall(`seen:${hold ?? booking.booking}`)?.last?.seats ?? []);
+  }
+
   /** @param {string} [bookingId] @returns {import("./showings.js").Showing | undefined} */
   #savedShowing(bookingId) {
     const tickets = bookingId && this.#session.recall("tickets");

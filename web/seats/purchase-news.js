@@ -6,6 +6,7 @@ import { changeNotices } from "./change-notices.js";
 import { button, element, fill as renderIfChanged, say as setText } from "./element.js";
 import { showNotice } from "./notice.js";
 import { Purchase } from "./purchase.js";
+import { purchaseMessages } from "./purchase-messages.js";
 import { beginning as formatStart } from "./showings.js";
 import { called as titleInLanguage } from "../shared/words.js";
 
@@ -55,16 +56,17 @@ export class PurchaseNews {
   }
 
   #renderLostHold() {
-    const { words, auditorium, scene, checkout } = this.#page;
+    const { words, tag, auditorium, scene, checkout } = this.#page;
     const { lost } = checkout.holds;
     if (!lost) return setText($("hold-lost"), null);
     // In the seat window, the hall itself reports a cancelled showing.
     const isCancelled = scene !== "inside" && auditorium.showingOf(lost.showing)?.cancelled;
-    const sentences = [
-      isCancelled && words.showingCancelled,
-      words.holdLost(seatsInNotice(this.#page, lost)),
-      lost.wasPaying && words.payingLate,
-    ];
+    const { seatsTaken, notBooked, refundDue } = purchaseMessages[tag];
+    const isTaken = lost.refund === "seats-taken" && !auditorium.showingOf(lost.showing)?.cancelled;
+    const outcome = lost.refund
+      ? [isTaken ? seatsTaken : notBooked, refundDue]
+      : [words.holdLost(seatsInNotice(this.#page, lost)), lost.wasPaying && words.payingLate];
+    const sentences = [isCancelled && words.showingCancelled, ...outcome];
     showNotice($("hold-lost"), sentences.filter(Boolean).join(" "));
   }
 

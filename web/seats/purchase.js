@@ -9,7 +9,8 @@ import { categoryName, seatList, seatOfPlace } from "./seat-names.js";
 import { period as formatPeriod } from "./showings.js";
 import { money } from "../shared/money.js";
 import { showingNameParts, shownVenue } from "../shared/showing-name.js";
-import { called as titleInLanguage, number } from "../shared/words.js";
+import { ticketTypeTitle } from "../shared/ticket-type-title.js";
+import { number } from "../shared/words.js";
 
 /**
  * @typedef {import("./fares.js").Money} Money
@@ -27,16 +28,6 @@ export const cost = (tag, seats) =>
   total(seats)
     .map((sum) => money(tag, sum))
     .join(" + ") || null;
-
-/**
- * A ticket type's localised title. Falls back to its name if the type is no longer sold.
- * @param {string} tag
- * @param {Fares} fares
- * @param {string} name
- * @returns {string}
- */
-export const typeName = (tag, fares, name) =>
-  titleInLanguage(tag, { title: name, titles: fares.types.find((type) => type.name === name)?.titles });
 
 /**
  * The menu of a seat's ticket types.
@@ -57,7 +48,7 @@ export const typeMenu = ({ words, tag }, { seat, fares, offers, type }, onType) 
       element("option", {
         value: offer.type,
         selected: offer.type === type,
-        textContent: [typeName(tag, fares, offer.type), offer.price && money(tag, offer.price)]
+        textContent: [ticketTypeTitle(tag, fares.types, offer.type), offer.price && money(tag, offer.price)]
           .filter(Boolean)
           .join(" "),
       }),
@@ -142,7 +133,7 @@ export class Purchase {
         } = seat;
         return [
           seatList(tag, [seat]),
-          [type && typeName(tag, fares, type), price && money(tag, price)].filter(Boolean).join(" "),
+          [type && ticketTypeTitle(tag, fares.types, type), price && money(tag, price)].filter(Boolean).join(" "),
         ];
       });
     }

@@ -99,7 +99,12 @@ export class SavedTickets {
     area.hidden = this.shown.length === 0;
     renderIfChanged(area, [tag, this.shown.map(({ id }) => id)], () =>
       ticketList({ words, tag }, area, this.shown, (ticket) => {
-        const copy = ticketCard({ words, tag, keepingControls }, ticket, null, `saved-${ticket.id}`);
+        const copy = ticketCard(
+          { words, tag, now: ticket.savedAt, keepingControls },
+          ticket,
+          null,
+          `saved-${ticket.id}`,
+        );
         (copy.querySelector(".code") ?? copy.firstElementChild)?.after(
           element("p", {
             class: "warning changed",

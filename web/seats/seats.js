@@ -10,22 +10,22 @@ import { say } from "./element.js";
 import { nearest } from "./hall.js";
 import { showHeld } from "./held-panel.js";
 import { HoldDeadline } from "./hold-deadline.js";
+import { holdScreen } from "./hold-screen.js";
 import { showNotice } from "./notice.js";
 import { PaymentReturn } from "./payment-return.js";
 import { PriceFilter } from "./prices.js";
 import { Purchase } from "./purchase.js";
 import { PurchaseChanges } from "./purchase-changes.js";
 import { PurchaseNews } from "./purchase-news.js";
+import { seatLabel, stateText } from "./seat-label.js";
 import { SeatMap } from "./seat-map.js";
-import { categoryName, seatList, seatName } from "./seat-names.js";
+import { seatList, seatName } from "./seat-names.js";
 import * as panels from "./seat-panels.js";
 import { SectionMap } from "./section-map.js";
 import { showTickets } from "./ticket-panel.js";
 import { Wallet } from "./wallet.js";
 import { isSpace } from "./wheelchair.js";
-import { money } from "../shared/money.js";
 import { filmTitle } from "../shared/film-title.js";
-import { clock, localMoment, time } from "../shared/words.js";
 
 const $ = (id) => document.getElementById(id);
 /** What the map knows a taken seat to be. */
@@ -76,6 +76,8 @@ export class SeatWindow {
       if (wheelchair.isOn && this.#chosen.length === 0) this.map?.reveal?.(wheelchair.spaces);
     };
     this.showSpace = (space) => this.#open(auditorium.hall.isLarge ? auditorium.hall.sectionOf.get(space) : null, space);
+    this.mayBePaid = this.#payment.mayBePaid;
+    programme.onOpen = () => { if (this.scene === "inside") this.#chooses = true; };
     this.prices = new PriceFilter(() => this.update());
     $("zoom-in").addEventListener("click", () => this.map?.zoom?.nearer());
     $("zoom-out").addEventListener("click", () => this.map?.zoom?.farther());
@@ -112,12 +114,15 @@ export class SeatWindow {
   /** Whose seats the hall shows alone: the current hold, or the next ticket. */
   get own() { return this.#currentHold ?? this.booked[0] ?? null; }
   get #activeHolds() { return this.scene === "inside" ? this.#holds.live : this.#holds.slow; }
-  /** The one hold that both the header and the main button are about. */
+  /** The one hold that both the header and the main button are about. After a booking, the ticket comes before the holds
+   * that are left over, whose button would look as if the booking had failed. */
   get #currentHold() {
-    const holds = this.#activeHolds;
+    const hasTicket = this.scene === "inside" && this.booked.length > 0;
+    const holds = this.#activeHolds.filter(({ isLeftOver }) => !(isLeftOver && hasTicket));
     const ofShowing = holds.filter(({ showing }) => showing === this.auditorium.showing);
-    return holds.find(({ hold }) => hold === this.#shownHold) ?? ofShowing.at(-1) ?? holds.at(-1);
+    return this.#activeHolds.find(({ hold }) => hold === this.#shownHold) ?? ofShowing.at(-1) ?? holds.at(-1);
   }
+  get showsHold() { return Boolean(this.#currentHold); }
 
   /** A visitor who gets in line again keeps their tickets, but is done with cancelled bookings. */
   startOver() {
@@ -193,16 +198,10 @@ export class SeatWindow {
   }
 
   #holdScreen(kept) {
-    const { words, tag } = this;
-    if (this.auditorium.showingOf(kept.showing)?.cancelled) {
-      return { light: "still", headline: words.showingCancelled, figure: null, label: kept.wasPaying ? words.refundDue : "" };
-    }
-    if (kept.payBy) return { light: "calm", headline: words.heldScreen, figure: null, label: words.payBy(localMoment(tag, Date.parse(kept.payBy))), text: words.payByText };
-    const figure = clock(Date.parse(kept.expiresAt) - this.session.now());
-    // Whoever came back without having paid was told so, and has the time that is left.
-    if (this.#payment.isBeingPaid(kept)) return { light: "calm", headline: words.payingScreen, figure, label: words.payingNote };
-    if (kept.paying && !this.#payment.hasFailed) return { headline: words.heldScreen, figure, label: words.payingNote };
-    return { headline: words.heldScreen, figure, label: this.status.rules.payment === "merchant" ? words.toPay : words.toBook };
+    return holdScreen(this, kept, {
+      now: this.session.now(), isShowingCancelled: this.auditorium.showingOf(kept.showing)?.cancelled, paysInShop: this.status.rules.payment === "merchant",
+      isBeingPaid: this.#payment.isBeingPaid(kept), mayBePaid: this.mayBePaid(kept),
+    });
   }
 
   /** From the map to one's seats, or back. */
@@ -219,7 +218,7 @@ export class SeatWindow {
     const { words, tag, status, checkout, auditorium } = this;
     const { hall } = auditorium;
     this.#holds.noteCancelledShowings(auditorium);
-    const context = { words, tag, status, now: this.session.now(), auditorium, checkout, changesOf: this.#news.changesOf, isPast: this.wallet.isPast, keepingControls: this.#saved?.keepingControls };
+    const context = { words, tag, status, now: this.session.now(), auditorium, checkout, changesOf: this.#news.changesOf, lastPlaces: (record) => this.changes.lastPlaces(record), isPast: this.wallet.isPast, keepingControls: this.#saved?.keepingControls };
     const holds = this.#activeHolds;
     const current = ["map", "programme"].includes(this.view.name) ? undefined : this.#currentHold;
     if (current && !this.isAsking) this.#shownHold = current.hold;
@@ -306,7 +305,7 @@ export class SeatWindow {
     for (const seat of seats) {
       if (!this.map.has(seat)) continue;
       const state = this.#stateOf(seat);
-      this.map.show(seat, state, this.#label(seat, state));
+      this.map.show(seat, state, seatLabel(this, this.#name(seat), seat, state));
     }
   }
 
@@ -314,22 +313,6 @@ export class SeatWindow {
   showAll() { if (this.map?.seats) this.#show(this.map.seats); }
 
   #name(seat) { return seatName(this.words, this.auditorium.hall.manyZones ? seat.row.zone : "", seat); }
-
-  #label(seat, state) {
-    const { words, tag, auditorium: { hall } } = this;
-    const price = seat.price && money(tag, seat.price);
-    const parts = [this.#name(seat), categoryName(words, hall, seat.category), seat.kind && words.kinds[seat.kind], price, this.#stateText(seat, state)];
-    return parts.filter(Boolean).join(", ");
-  }
-
-  /** What a seat is, and of one that is not sold why, or from when on it is. */
-  #stateText(seat, state) {
-    const { words, tag } = this;
-    if (state === "blocked" && seat.opensAt > this.session.now()) return words.from(time(tag, seat.opensAt, this.session.now()));
-    // The import gives this reason, in English, to every seat that a file marks as not for sale.
-    const hasReason = seat.reason && ![words.states.blocked, "not for sale"].includes(seat.reason);
-    return state === "blocked" && hasReason ? `${words.states.blocked} (${seat.reason})` : words.states[state];
-  }
 
   #stateOf(seat) {
     const { showing, isFree, stateOf } = this.auditorium;
@@ -382,7 +365,9 @@ export class SeatWindow {
     this.checkout.hideOwnLink();
     if (this.#holds.live.length > 0) {
       // A link to another showing must not lead to the button that books this one.
-      this.#chooses = Boolean(this.linkedShowing) && !this.#holds.live.some(({ showing }) => showing === this.linkedShowing);
+      const linked = this.#holds.live.findLast(({ showing }) => showing === this.linkedShowing);
+      this.#chooses = Boolean(this.linkedShowing) && !linked;
+      if (linked) this.#holds.resume(linked);
       this.update();
       // A screen reader has only been told to choose seats so far.
       if (!this.#news.announced) this.say(this.words.heldNow(new Purchase(this, this.#currentHold ?? this.#holds.live.at(-1), this.auditorium).names));
@@ -436,7 +421,7 @@ export class SeatWindow {
       this.#chosen = this.#chosen.filter((other) => other !== seat);
       this.say(words.removedNow(this.#name(seat), this.#chosen.length));
     } else if (state === "blocked") {
-      this.notice(({ notFree }) => notFree(this.#name(seat), this.#stateText(seat, state)));
+      this.notice(({ notFree }) => notFree(this.#name(seat), stateText(this, seat, state)));
     } else if (state !== "free") {
       this.say(words.notFree(this.#name(seat), words.states[state]));
     } else if (this.#chosen.length >= this.room) {
@@ -509,7 +494,9 @@ export class SeatWindow {
   }
 
   /** A hold is there: it is what matters now. */
-  onHeld({ hold }) {
+  onHeld(kept) {
+    const { hold } = kept;
+    this.#holds.resume(kept);
     this.#chosen = [];
     this.#types.clear();
     this.#forgetClash();

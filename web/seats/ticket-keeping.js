@@ -4,10 +4,14 @@
 
 import { calendar } from "./calendar.js";
 import { button, element } from "./element.js";
+import { purchaseMessages } from "./purchase-messages.js";
 import { ticketFile } from "./ticket-file.js";
 import { showingPlace } from "../shared/showing-name.js";
 
-/** @typedef {import("./ticket-panel.js").Ticket} Ticket */
+/**
+ * @typedef {import("./ticket-panel.js").Ticket} Ticket
+ * @typedef {{words: any, tag: string, now: number}} Context `now` is the server's time at which the ticket was up to date.
+ */
 
 /** The links that the visitor has asked to see. A ticket can be rendered again at any time. @type {Set<string>} */
 const shownLinks = new Set();
@@ -53,10 +57,11 @@ function sendControls(words, id, url) {
 
 /**
  * The calendar entry. Calendars are often shared, so it has the link only if the visitor asks for that.
- * @param {any} words @param {Ticket} ticket @param {string | undefined} url
+ * @param {Context} context @param {Ticket} ticket @param {string} [url]
  */
-function calendarControls(words, { id, film, reference, showing, facts, payment }, url) {
+function calendarControls({ words, tag, now }, { id, film, reference, showing, facts, payment, isCancelled }, url) {
   if (!showing) return [];
+  const messages = purchaseMessages[tag];
   const entry = () => {
     const link = url && calendarLinks.has(url) ? url : undefined;
     const lines = [[words.reference, reference], ...facts].map((fact) => fact.join(": "));
@@ -64,13 +69,15 @@ function calendarControls(words, { id, film, reference, showing, facts, payment 
       "text/calendar",
       calendar({
         id,
-        title: film,
+        // Some calendars ignore an imported entry's status.
+        title: isCancelled ? messages.calendarCancelled(film) : film,
         where: [showingPlace(showing), showing.region].filter(Boolean).join(", "),
         note: [...lines, payment?.text, link].filter(Boolean).join("\n"),
         url: link,
         startsAt: Date.parse(showing.starts_at),
         endsAt: showing.ends_at ? Date.parse(showing.ends_at) : null,
-        now: Date.now(),
+        isCancelled,
+        now,
       }),
     );
   };
@@ -78,7 +85,7 @@ function calendarControls(words, { id, film, reference, showing, facts, payment 
     class: "calendar",
     download: "booking.ics",
     href: entry(),
-    textContent: words.calendar,
+    textContent: isCancelled ? messages.calendarCancel : words.calendar,
   });
   if (!url) return [download];
   const onchange = () => {
@@ -94,8 +101,11 @@ function calendarControls(words, { id, film, reference, showing, facts, payment 
   return [element("label", {}, choice, words.calendarLink), download];
 }
 
-/** @param {{words: any, tag: string}} language @param {Ticket} ticket @param {Element | null} picture Its QR code. */
-export function keepingControls({ words, tag }, ticket, picture) {
+/** @param {Context} context @param {Ticket} ticket @param {Element | null} picture Its QR code. */
+export function keepingControls(context, ticket, picture) {
+  if (ticket.isCancelled) return element("p", { class: "links" }, ...calendarControls(context, ticket));
+
+  const { words, tag } = context;
   const url = ticket.code?.code && `${location.origin}${location.pathname}#ticket=${ticket.code.code}`;
   const file = picture && dataUrl("text/html", ticketFile({ words, tag }, ticket, picture));
   return element(
@@ -104,6 +114,6 @@ export function keepingControls({ words, tag }, ticket, picture) {
     file ? element("a", { download: "ticket.html", href: file, textContent: words.save }) : null,
     ...(url ? sendControls(words, ticket.id, url) : []),
     element("p", { class: "soft", textContent: words.keep }),
-    ...calendarControls(words, ticket, url),
+    ...calendarControls(context, ticket, url),
   );
 }

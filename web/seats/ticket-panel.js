@@ -3,6 +3,8 @@
 
 import { button, draw as svgElement, element, fill as renderIfChanged } from "./element.js";
 import { Purchase, definitionList, warnings } from "./purchase.js";
+import { purchaseMessages } from "./purchase-messages.js";
+import { cancellationMoney } from "./refunds.js";
 import { seatList } from "./seat-names.js";
 import { beginning as formatStart } from "./showings.js";
 import { inTicketOrder, usedSeats } from "./ticket-order.js";
@@ -159,13 +161,16 @@ function renderTicket(context, holdRecord, isCancelled) {
       facts: whereAndWhen,
       isExchanged: true,
       newTicket,
-      refund: isRefunded ? words.cancelMoney : undefined,
+      refund: isRefunded ? purchaseMessages[tag].cancelMoney : undefined,
     };
   }
   if (isCancelled) {
-    const refund = showing?.cancelled ? words.refundDue : words.cancelMoney;
-    const isPaid = status.rules.payment === "merchant" || holdRecord.paidAt;
-    return { ...ticket, facts: whereAndWhen, refund: isPaid ? refund : undefined };
+    const refund = cancellationMoney(tag, holdRecord, {
+      places: context.lastPlaces(holdRecord),
+      paysInShop: status.rules.payment === "merchant",
+      isShowingCancelled: showing?.cancelled,
+    });
+    return { ...ticket, facts: whereAndWhen, refund };
   }
   /** @type {[string, string][]} */
   const facts = [[words.seats, names], ...kinds, ...whereAndWhen, ...prices];
@@ -187,13 +192,13 @@ function paymentAtVenue({ words, tag }, { booking: { due }, paidAt }) {
 }
 
 /**
- * @param {Pick<Context, "words" | "tag" | "keepingControls">} context
+ * @param {Pick<Context, "words" | "tag" | "now" | "keepingControls">} context `now` is when the ticket was up to date.
  * @param {Ticket} ticket
  * @param {Node | null} [footer]
  * @param {string} [id] Makes the ids of the card's elements unique.
  * @returns {HTMLElement}
  */
-export function ticketCard({ words, tag, keepingControls }, ticket, footer = null, id = ticket.id) {
+export function ticketCard({ words, tag, now, keepingControls }, ticket, footer = null, id = ticket.id) {
   const { film, showing, reference, isCancelled, isPast, changes, payment, used, refund, code, facts } = ticket;
   const picture = () => (code ? doorQrCode(words, code) : null);
   return element(
@@ -228,7 +233,7 @@ export function ticketCard({ words, tag, keepingControls }, ticket, footer = nul
     ),
     ticket.newTicket ? element("p", { class: "warning", textContent: ticket.newTicket }) : null,
     code && !isPast && !used ? element("p", { class: "soft", textContent: words.door }) : null,
-    isCancelled || isPast || !keepingControls ? null : keepingControls({ words, tag }, ticket, picture()),
+    isPast || !keepingControls ? null : keepingControls({ words, tag, now }, ticket, picture()),
     definitionList(facts),
     words.allTickets
       ? element("p", { class: "links" }, element("a", { href: "/", textContent: words.allTickets }))

@@ -1,5 +1,5 @@
 // @ts-check
-// The dialog that asks before something that cannot be taken back. Few visitors open it, so it is a part of its own.
+// The dialog that asks before something that cannot be taken back. It is not a part, because it must open offline.
 
 import { say as setText } from "../seats/element.js";
 
@@ -20,7 +20,6 @@ function situation() {
  */
 export function showConfirmation(texts) {
   const dialog = /** @type {HTMLDialogElement} */ ($("confirm-leave"));
-  // A second tap can come while this part loads.
   if (dialog.open) return Promise.resolve(false);
 
   for (const [part, text] of Object.entries(texts)) setText($(`confirm-${part}`), text);

@@ -7,23 +7,24 @@ import { clock } from "../shared/words.js";
 const WARNING_MS = 60_000;
 
 /** @typedef {{at: string, advice?: string, control: HTMLElement | null}} Deadline */
+/** @typedef {{shown: any, ticket: any, holds: any[], mayBePaid: (hold: any) => boolean, words: any, now: number}} State */
 
 const find = (/** @type {string} */ selector) => /** @type {HTMLElement | null} */ (document.querySelector(selector));
 
 /**
  * The deadlines at which the visitor would lose something, those of holds first.
- * @param {any} shown The scene. @param {any} ticket @param {any[]} holds @param {any} words
+ * @param {State} state
  * @returns {Deadline[]}
  */
-function deadlinesOf({ name, figure, label, action, deadline }, ticket, holds, words) {
+function deadlinesOf({ shown: { name, figure, label, action, deadline }, ticket, holds, mayBePaid, words }) {
   if (name === "turn" && figure) return [{ at: ticket.enter_by, advice: label, control: find("#main-action") }];
   if (name !== "inside") return [];
   if (action.does === "onward") return [{ at: ticket.leave_by, control: find("#main-action") }];
 
-  const ofHolds = holds.map(({ hold, expiresAt, paying }) => ({
-    at: expiresAt,
-    advice: paying ? words.payingNote : words.toKeep,
-    control: find(`[name="extend-${hold}"]`) ?? find(`[data-hold="${hold}"] :is(.main, [name^=show-])`),
+  const ofHolds = holds.map((record) => ({
+    at: record.expiresAt,
+    advice: mayBePaid(record) ? words.payingNote : words.toKeep,
+    control: find(`[name="extend-${record.hold}"]`) ?? find(`[data-hold="${record.hold}"] :is(.main, [name^=show-])`),
   }));
   if (document.body.dataset.view === "mine") return ofHolds;
 
@@ -43,10 +44,11 @@ export class DeadlineNotice {
   }
 
   /** Call it after the rest of the page is rendered.
-   * @param {{shown: any, ticket: any, holds: any[], words: any, now: number}} state */
-  render({ shown, ticket, holds, words, now }) {
+   * @param {State} state */
+  render(state) {
+    const { words, now } = state;
     const leftMs = (/** @type {Deadline} */ { at }) => Date.parse(at) - now;
-    const due = deadlinesOf(shown, ticket, holds, words).find((each) => leftMs(each) > 0 && leftMs(each) < WARNING_MS);
+    const due = deadlinesOf(state).find((each) => leftMs(each) > 0 && leftMs(each) < WARNING_MS);
     const label = due?.control?.textContent;
     // Pressing Enter once too often must not book, after it has asked for more time.
     if (document.activeElement === this.#button && label !== this.#button.textContent) find("#headline")?.focus();

@@ -81,9 +81,6 @@ export function renderOnSaleLink(text, { venues, isSaleOver, isMain }) {
   setText(link, text);
 }
 
-/** @type {typeof import("./confirmation.js").showConfirmation} */
-export const askToConfirm = async (texts) => (await import("./confirmation.js")).showConfirmation(texts);
-
 /** Scrolls a control that gets the keyboard's focus out from behind the sticky bars (WCAG 2.4.11). */
 export function keepFocusInSight() {
   const reveal = () => {

@@ -2,6 +2,7 @@
 // visitor does.
 
 import { Attention } from "./attention.js";
+import { showConfirmation } from "./confirmation.js";
 import { DeadlineNotice } from "./deadline-notice.js";
 import { DirectEntry } from "./direct-entry.js";
 import { guardAgainstDoubleTaps } from "./double-tap.js";
@@ -11,14 +12,14 @@ import { Gate } from "./gate.js";
 import { HallView } from "./hall-view.js";
 import { LastVisit } from "./last-visit.js";
 import { Membership } from "./membership.js";
-import { askToConfirm, keepFocusInSight, renderAccess, renderAction, renderFacts, renderOnSaleLink, renderPoster, speak } from "./page-parts.js";
+import { keepFocusInSight, renderAccess, renderAction, renderFacts, renderOnSaleLink, renderPoster, speak } from "./page-parts.js";
 import { ProgrammeLoader } from "./programme-loader.js";
 import { ReceiptKeeper } from "./receipt.js";
 import { Refusal } from "./refusal.js";
 import { Removal } from "./removal.js";
 import { REFUSED, scene } from "./scene.js";
 import { EmptySeatWindow, SeatWindowLoader } from "./seat-window-loader.js";
-import { troubleNotice } from "./trouble.js";
+import { keepsPlace, troubleNotice } from "./trouble.js";
 import { VenueLoader } from "./venue-loader.js";
 import { Visit } from "./visit.js";
 import { WakeLock, isNearFront } from "./wake-lock.js";
@@ -172,14 +173,14 @@ function seatTrouble(problem) {
 
 function renderTrouble({ name, light }) {
   const notice = troubleNotice({
-    hindrance, lastProblem, heartbeat: heartbeat.outcome, areViewsDown: place.views.isDown,
+    hasPlace: keepsPlace(place, session.now()), hindrance, lastProblem, heartbeat: heartbeat.outcome, areViewsDown: place.views.isDown,
     areSeatsStale: Boolean(model.status?.seats_stale) && !model.onward, isTicketDelayed: seatWindow.isTicketDelayed, scene: name,
     isOtherMember: !gate && membership.isOtherMember,
     isSignInRefused: membership.isRefused && !place.isLive && !refusal.kind && seatWindow.booked.length === 0,
   });
-  document.body.dataset.screen = ["offline", "interrupted"].includes(notice) ? "still" : light;
+  document.body.dataset.screen = ["offline", "noConnection", "interrupted"].includes(notice) ? "still" : light;
   const show = model.busy || seatWindow.checkout.busy ? showNotice : setText;
-  show($("trouble"), notice === "offline" && !model.status && seatWindow.savedTicket ? words.noConnection : words[notice]);
+  show($("trouble"), words[notice]);
 }
 
 // --- what the visitor does ---------------------------------------------------
@@ -311,7 +312,7 @@ const acts = {
 
 /** Asks before something that cannot be taken back. */
 function sure(title, text, stay, go = words.go) {
-  return askToConfirm({ title, text, stay, go });
+  return showConfirmation({ title, text, stay, go });
 }
 
 async function leave() {
@@ -321,7 +322,7 @@ async function leave() {
 
 async function leaveWindow() {
   const { seats } = said;
-  const [title, text] = seatWindow.holding ? [seats.leaveSure, seats.leaveText] : [words.leaveWindowSure, seatWindow.awaitsPayment ? seats.payByText : words.leaveWindowText];
+  const [title, text] = seatWindow.holding ? seatWindow.checkout.leaveQuestion : [words.leaveWindowSure, seatWindow.awaitsPayment ? seats.payByText : words.leaveWindowText];
   if (await sure(title, text, seats.stay)) endVisit();
 }
 
@@ -413,7 +414,7 @@ function render() {
   // After a booking, another hold's button can appear in the same spot.
   if (shownPurchase && shownPurchase !== seatWindow.own) markChange();
   shownPurchase = seatWindow.own;
-  const isAtTicket = shown.name === "done" || (view === "mine" && !seatWindow.hasHolds) || (shown.name === "loading" && savedTicket);
+  const isAtTicket = shown.name === "done" || (view === "mine" && !seatWindow.showsHold) || (shown.name === "loading" && savedTicket);
   document.body.classList.toggle("at-ticket", Boolean(isAtTicket && (kept.booked || savedTicket)));
   const inLights = hallView.render({ shown, view, own: seatWindow.own, status, tag, words: said.seats });
   entryLink.render(auditorium, { view, tag, words: said.seats });
@@ -456,7 +457,7 @@ function render() {
   else attention.calm();
   // A finished visit is known before its booking, which may turn out to be cancelled.
   if (shown.name !== "done" || !isAsking) speak(shown, tag);
-  deadlineNotice.render({ shown, ticket, holds: seatWindow.checkout.holds.live, words: said.seats, now: session.now() });
+  deadlineNotice.render({ shown, ticket, holds: seatWindow.checkout.holds.live, mayBePaid: seatWindow.mayBePaid, words: said.seats, now: session.now() });
   if (model.busy) return;
   const isSettled = shown.name !== "loading" && !(shown.name === "done" && isAsking);
   if (isSettled && membership.pendingJoin) return continueJoin(shown);

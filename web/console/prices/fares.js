@@ -1,8 +1,9 @@
 // @ts-check
 // Price lists and ticket types in the console. Fares are computed by the same code as on the visitors' pages.
 
-import { number, localizedTitle } from "../localization/localization.js";
+import { language, number } from "../localization/localization.js";
 import { Fares } from "../../seats/fares.js";
+import { ticketTypeTitle } from "../../shared/ticket-type-title.js";
 
 /**
  * @typedef {import("../localization/localization.js").Price} Price
@@ -47,8 +48,7 @@ export function faresOf(list, seat) {
 
 /** A ticket type's localised title. Falls back to its name if a booking has a type that is no longer sold.
  * @param {TicketType[]} types @param {string} name */
-export const typeTitle = (types, name) =>
-  localizedTitle({ title: name, titles: types.find((type) => type.name === name)?.titles });
+export const typeTitle = (types, name) => ticketTypeTitle(language(), types, name);
 
 /** Counts seats by ticket type: "Adult × 2, Youth". Empty if no seat has a type.
  * @param {TicketType[]} types @param {{ticket_type?: string | null}[]} places */

@@ -45,11 +45,14 @@ test("a shared ticket opens on another device in that device's language, and sho
   assert.equal(await textOf(friendPage, "headline"), "Evening");
   assert.equal(await friendPage.locator("#bookings [name^=cancel]").count(), 0, "only the buyer may cancel");
   await assertAccessible(friendPage, "ticket-sent-phone");
+  const calendarEntry = async () => decodeURIComponent(await friendPage.getAttribute("#bookings .calendar", "href"));
+  const [uid] = /UID:.*/.exec(await calendarEntry());
   await page.click("#bookings [name^=cancel]");
   await page.click("#confirm-go");
   await page.waitForFunction(() => document.getElementById("bookings").textContent.includes("cancelled"));
   await friendPage.reload();
   await friendPage.waitForFunction(() => document.querySelector("#bookings h2")?.textContent === "취소된 예매입니다.");
+  assert.match(await calendarEntry(), new RegExp(`${uid}\\s.*STATUS:CANCELLED`, "s"));
   await closeContexts(buyerContext, friendContext);
 });
 

@@ -139,8 +139,8 @@ test("a fan chooses a date and a time, sees ticket types before booking, then th
   await closeContexts(context);
 });
 
-test("a ticket shows the amount due at the venue, also offline and on another device, until it is paid", async () => {
-  const opening = await service.schedule({ opensInS: 0, halls: oneSmallHall() });
+test("a ticket shows the amount due at the venue, also offline and on another device, until it is paid, and then its refund", async () => {
+  const opening = await service.schedule({ opensInS: 0, halls: oneSmallHall(), policy: { cancel_until_s: 0 } });
   const context = await newContext(browser, SMALL_PHONE);
   const page = await openPage(context, urlOf(opening));
   await joinAndEnter(page);
@@ -176,6 +176,14 @@ test("a ticket shows the amount due at the venue, also offline and on another de
   await waitForText(page, "#bookings .payment", "Paid");
   await page.waitForSelector('[download="ticket.html"]');
   assert.match(await download(page, "ticket.html"), />Paid</);
+
+  const refund = "its box office refunds ₩36,000";
+  await page.click("#bookings [name^=cancel]");
+  await waitForText(page, "#confirm-text", refund);
+  await page.click("#confirm-go");
+  await waitForText(page, "#bookings", refund);
+  await page.reload();
+  await waitForText(page, "#bookings", refund);
   await closeContexts(context, friend);
 });
 

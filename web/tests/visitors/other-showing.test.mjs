@@ -53,7 +53,7 @@ async function sellOut(opening, showing) {
   await pollOpening(service, opening, "/showings?seats_left=true", (found) => found.seats_left[showing] === 0);
 }
 
-test("with holds in two showings, the only main button books the one that the header names", async () => {
+test("with holds in two showings, the only main button books the one that the header names, and its ticket then leads", async () => {
   const { opening, url } = await openCinema(service, { max_seats: 2 });
   const context = await newContext(browser, SMALL_PHONE);
   const page = await openPage(context, `${url}?showing=ferry`);
@@ -79,7 +79,19 @@ test("with holds in two showings, the only main button books the one that the he
   await waitForText(secondTab, "#caption", /Paper Moons.*B2/);
 
   await page.click("#held [name^=confirm]");
-  await waitForText(page, "#seat-notice", "Booked: B2 (Paper Moons");
+  await page.waitForSelector("#bookings .code");
+  await page.reload();
+  await waitForText(page, ".other-hold", "Still held for you: A1");
+  await waitForText(page, "#caption", /Paper Moons.*B2/);
+  for (const part of ["#bookings .code", ".other-hold"]) await assertOnScreen(page, part);
+  assert.equal(await page.locator("#held .main").count(), 0, "another button would look like a failed booking");
+
+  await page.click("[data-does=leaveWindow]");
+  await waitForText(page, "#confirm-text", /Your booking stays valid.*A1/);
+  await page.click("#confirm-stay");
+  await page.click(".other-hold [name^=show]");
+  await waitForText(page, "#held section:has(.main)", "A1");
+
   const { bookings } = await pollOpening(service, opening, "/bookings", (found) => found.bookings.length > 0);
   assert.deepEqual(
     bookings.map((/** @type {any} */ { showing }) => showing),

@@ -3,9 +3,11 @@
 // polling the hold where neither can tell.
 
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 import {
   DESKTOP,
+  MERCHANT_KEY,
   closeContexts,
   findShowing,
   joinAndEnter,
@@ -14,6 +16,7 @@ import {
   oneSmallHall,
   openPage,
   startBrowserAndService,
+  waitForState,
   waitForText,
   waitUntil,
 } from "../support/index.mjs";
@@ -160,6 +163,24 @@ test("a late payment that the page has not seen start still leads to the ticket"
 
   await service.settle(opening, id);
   await waitForTicket(page);
+});
+
+test("a visitor who returns after a late payment for seats that are gone is told that she is refunded", async (t) => {
+  const { page, opening, hold } = await enter(t, { policy: { hold_for_s: 5, max_extensions: 0 } });
+  const id = await hold();
+  await service.operate("PUT", `${opening}/holds/${id}/payments/${randomUUID()}`, {}, MERCHANT_KEY);
+  await page.reload();
+  await waitForText(page, "#seat-notice", "Your time to book");
+  const url = page.url();
+  await page.goto("about:blank");
+
+  const { showing, seats } = await waitForState(service, opening, `/holds/${id}`, "expired");
+  await service.operate("PATCH", `${opening}/showings/${showing}/seats`, { block: seats, reason: "sold elsewhere" });
+  await assert.rejects(service.settle(opening, id), /refund-due/);
+
+  await page.goto(url);
+  await waitForText(page, "#hold-lost", /had gone to somebody else. The organiser refunds what you paid/);
+  assert.ok(await page.isHidden("#seat-notice"));
 });
 
 test("a visitor who is removed with a booking and a hold is still told why", async (t) => {

@@ -35,6 +35,14 @@ test("a time leads to its seats, Back and a later visit to the programme, and an
     await page.goBack();
     await page.waitForSelector("#programme");
   }
+  await tapTime(page, "ferry");
+  await holdSeat(page, "A1");
+  await page.goBack();
+  await page.waitForSelector("#programme");
+  await page.click("[data-does=turnOver]");
+  await page.waitForSelector("#held .bar");
+  await page.goBack();
+  await page.waitForSelector("#programme");
   await page.click("[data-does=leaveWindow]");
   await page.click("#confirm-go");
   await waitForScene(page, "left");
@@ -90,7 +98,7 @@ test("a phone near the front asks to stay awake, and one that slept through a tu
 });
 
 test("a fan who comes back unpaid is asked to pay, or is sent to the browser that has the seats", async () => {
-  const { url } = await openCinema(service, { payment: "merchant" });
+  const { url } = await openCinema(service, { payment: "merchant", hold_for_s: 58 });
   const context = await newContext(browser, SMALL_PHONE);
   const page = await openPage(context, url);
   await tapTime(page, "ferry");
@@ -100,6 +108,13 @@ test("a fan who comes back unpaid is asked to pay, or is sent to the browser tha
   await page.goBack();
   await waitForText(page, "#figure-label", "If not, pay before the time is up");
   await assertOnScreen(page, "#held a.main");
+
+  await page.goto("about:blank");
+  await page.goto(`${url}#payment=cancelled`);
+  await waitForText(page, "#seat-notice", "You came back without paying");
+  await waitForText(page, "#deadline", "Less than a minute");
+  assert.doesNotMatch(await page.innerText("body"), /do not pay again/);
+
   const other = await newContext(browser, SMALL_PHONE);
   await waitForText(await openPage(other, `${url}#payment=declined`), "#seat-notice", "go back to the browser or app");
   await closeContexts(context, other);
@@ -128,7 +143,8 @@ test("a ticket can be kept from its first screen without sharing or a clipboard,
   await page.check("[name^=calendar]");
   assert.ok((await file("booking.ics")).includes(`\r\nURL:${link}\r\n`));
 
-  await page.goto("about:blank");
+  await page.goBack();
+  await page.waitForURL("about:blank");
   await page.goto(link);
   await page.waitForSelector("[name^=cancel]");
   assert.equal(await page.locator(".stub").count(), 1, "the buyer's own link must not add a second ticket");

@@ -154,6 +154,8 @@ test("a time leads straight to its seats, also for a fan who has already booked 
   for (const [hour, title] of Object.entries({ 16: "Paper Moons (3D)", 13: "Paper Moons (2D)" })) {
     const page = await openPage(context, service.base);
     await page.click(`[name=day][value="${dateIn(9)}"]`);
+    await page.waitForSelector(`#times [href$=gangnam-9-${hour}]`);
+    assert.doesNotMatch(await page.innerText("#showtimes"), /get in line/);
     await page.click(`#times [href$=gangnam-9-${hour}]`);
     await waitForScene(page, "inside");
     await waitForText(page, "#showing", title);

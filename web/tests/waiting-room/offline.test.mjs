@@ -25,12 +25,15 @@ async function firstNotice(fail) {
   await page.route("**/v1/**", (route) => route.request().method() === "GET" || route.fallback());
   await fail(page, context);
   const notice = await page.locator("#trouble:not([hidden])").textContent();
+  // The question before leaving needs no connection.
+  await page.click("#leave");
+  await page.waitForSelector("#confirm-leave[open]");
   await done(context);
   return notice;
 }
 
 test("a visitor whose device goes offline is told of the lost connection, not of an outage", async () => {
-  assert.match(await firstNotice((_, context) => context.setOffline(true)), /^No connection/);
+  assert.match(await firstNotice((_, context) => context.setOffline(true)), /^No connection. Your place is kept/);
 });
 
 test("a visitor who is online and whose heartbeat gets no response is told of an outage", async () => {
