@@ -6,11 +6,15 @@ mod fans;
 mod stock;
 #[cfg(test)]
 mod tests;
+mod waits;
 
 use std::collections::{BTreeMap, HashMap};
 
+use serde::{Deserialize, Serialize};
+
 pub use self::fans::{Fan, FanOutcome, FanStep, fan_steps};
 pub use self::stock::{PlanStock, ShowingStock, Stock, changed_showings};
+pub use self::waits::{Call, RecordTime, Wait, WaitHistory, WaitOutcome};
 use crate::event::Event;
 use crate::ids::Ticket;
 use crate::metadata::Metadata;
@@ -20,8 +24,17 @@ use crate::venues::{name_key, showings_in};
 /// A venue's [`name_key`]. `None` stands for fans who stated no venue, and for showings that name none.
 pub type VenueKey = Option<String>;
 
-/// How many fans asked to wait for each venue. A venue for which nobody waits is left out.
-pub type WaitingFans = BTreeMap<VenueKey, u64>;
+/// The fans who wait for each venue. A venue for which nobody waits is left out.
+pub type WaitingFans = BTreeMap<VenueKey, Waiting>;
+
+/// The fans who wait for one venue, including those who are being called.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Waiting {
+    /// How many they are.
+    pub fans: u64,
+    /// How many seats they want together.
+    pub seats: u64,
+}
 
 /// A valid record of an opening.
 #[derive(Debug, Clone, Copy)]
@@ -45,6 +58,8 @@ pub struct VenueDemand {
     pub region: Option<String>,
     /// When it first had no seat left to book; see [`Stock::is_sold_out`].
     pub sold_out_at: Option<Timestamp>,
+    /// The seats that its waiting fans want together.
+    pub seats_wanted: i64,
     fans: [i64; FanOutcome::ALL.len()],
 }
 
@@ -57,8 +72,8 @@ impl VenueDemand {
 
 /// The demand in one opening.
 ///
-/// A projection may start from only the `fans` and `stock` that its next records concern. `venues` then holds the
-/// changes that those records make.
+/// A projection may start from only the `fans` and `stock` that its next records concern. `venues` and `waits` then
+/// hold the changes that those records make.
 #[derive(Debug, Clone, Default)]
 pub struct Demand {
     /// Visitors by their current queue ticket. A missing one has done nothing but queue.
@@ -67,6 +82,8 @@ pub struct Demand {
     pub stock: Stock,
     /// The figures of each venue. Every visitor who joined is counted in exactly one.
     pub venues: BTreeMap<VenueKey, VenueDemand>,
+    /// Every wait and call, by the visitor's current queue ticket.
+    pub waits: HashMap<Ticket, WaitHistory>,
 }
 
 impl Demand {
@@ -109,9 +126,14 @@ impl Demand {
         let mut fan = self.fans.remove(&ticket).unwrap_or_default();
 
         count(&mut self.venues, &fan, -1);
-        fan.apply(step, |showing| self.stock.showings.get(showing)?.venue.clone());
+        let changed = fan.apply(step, |showing| self.stock.showings.get(showing)?.venue.clone());
         count(&mut self.venues, &fan, 1);
 
+        let mut history = self.waits.remove(&ticket).unwrap_or_default();
+        history.update(changed);
+        if !history.is_empty() {
+            self.waits.insert(step.ticket_after(ticket), history);
+        }
         if fan != Fan::default() {
             self.fans.insert(step.ticket_after(ticket), fan);
         }
@@ -119,5 +141,8 @@ impl Demand {
 }
 
 fn count(venues: &mut BTreeMap<VenueKey, VenueDemand>, fan: &Fan, change: i64) {
-    venues.entry(fan.venue()).or_default().fans[fan.outcome() as usize] += change;
+    let venue = venues.entry(fan.venue()).or_default();
+
+    venue.fans[fan.outcome() as usize] += change;
+    venue.seats_wanted += change * i64::from(fan.seats_wanted());
 }

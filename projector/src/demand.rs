@@ -16,7 +16,7 @@ pub use postgres::PostgresDemand;
 /// Read access to the demand. In Postgres it is a projection of its own, which may be behind the booking view.
 #[async_trait]
 pub trait DemandReader: Send + Sync + 'static {
-    /// Returns how many fans asked to wait for each venue, or `None` for an unknown opening.
+    /// Returns the fans who wait for each venue, or `None` for an unknown opening.
     async fn waiting_fans(
         &self,
         opening: &OpeningId,

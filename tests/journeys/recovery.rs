@@ -44,7 +44,7 @@ const CACHE_TABLES: &str = "
     analytics.refunds analytics.check_ins analytics.halls analytics.withheld analytics.unpaid_bookings
     analytics.venue_payments analytics.exchanges analytics.till analytics.till_facts analytics.films analytics.key_till
     analytics.demand_venues analytics.demand_fans analytics.demand_showings analytics.demand_plans
-    analytics.demand_policies
+    analytics.demand_policies analytics.demand_waits analytics.demand_calls
     directory_openings directory_halls directory_showings directory_payments directory_facts
     usher_snapshots.heads usher_snapshots.chunks";
 

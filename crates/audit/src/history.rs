@@ -77,7 +77,7 @@ pub enum TransitionCause {
     Drawn,
     /// The place was transferred to another queue ticket.
     Moved,
-    /// The visitor was marked away: their heartbeats stopped, or they chose to wait for a venue.
+    /// The visitor was marked away: their heartbeats stopped or, before 0.10.0, they chose to wait for a venue.
     FellSilent,
     CameBack,
     Admitted,
@@ -103,6 +103,14 @@ pub enum TransitionCause {
     },
     /// The ticket had been away for long, and was ended so that its source could join again within `max_per_source`.
     Abandoned,
+    /// The visitor began to wait for a venue, or changed their wait.
+    WaitStarted,
+    /// The visitor stopped waiting for a venue, and queues for an ordinary turn.
+    WaitStopped,
+    /// Seats were set aside for a visitor who waited for a venue. Unlike an admission, this is outside the queue's order.
+    Called,
+    /// A call was declined or withdrawn, and the visitor goes on waiting.
+    WaitResumed,
 }
 
 /// A change to a visitor's queue ticket.
@@ -115,6 +123,13 @@ pub struct TicketTransition {
     pub became: TicketState,
     /// The deadline for the visitor's next step: entering after an admission, or leaving after an entry.
     pub until: Option<Timestamp>,
+}
+
+impl TicketTransition {
+    /// Whether the visitor was admitted, or called for their venue.
+    pub(crate) fn starts_turn(&self) -> bool {
+        matches!(self.how, TransitionCause::Admitted | TransitionCause::Called)
+    }
 }
 
 /// An event that concerns the opening as a whole, or an action by staff.
@@ -211,6 +226,7 @@ impl History {
         self.last = (when, headers.chain);
 
         self.record_venue_wishes(valid_record);
+        self.record_taken_set_aside_seats(when, event);
         self.actions.count_record(&headers.actor);
         if matches!(**event, Event::ShowingsChanged(_)) {
             event.parts().for_each(|part| self.apply_part(valid_record, when, &Arc::new(part.into_owned())));

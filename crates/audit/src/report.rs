@@ -32,6 +32,7 @@ mod till;
 mod timeline;
 mod venues;
 mod verdict;
+mod waits;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -159,7 +160,7 @@ impl<'a> ReportPage<'a> {
                     (self.verdict_header())
                     main {
                         (self.violations_section()) (self.halls_figure()) (self.checks_section()) (self.timeline_section())
-                        (self.venues_section()) (self.order_section()) (self.draw_section()) (self.removals_section())
+                        (self.venues_section()) (self.waits_section()) (self.order_section()) (self.draw_section()) (self.removals_section())
                         (self.seats_section()) (self.takings_section())
                         (self.till_section()) (self.money_section()) (self.staff_actions_section()) (self.incidents_section()) (self.proof_section())
                     }

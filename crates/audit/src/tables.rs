@@ -259,6 +259,8 @@ impl TableSource {
             |source| till::till_table(&source.history),
             |source| till::key_till_table(&source.history),
             |source| exchanges::exchanges_table(&source.history),
+            |source| venues::venue_waits_table(&source.history),
+            |source| venues::venue_calls_table(&source.history),
         ];
         tables.into_iter().map(|table| table(self))
     }

@@ -2,6 +2,7 @@
 
 mod availability;
 mod booking;
+mod calls;
 mod exchange;
 mod hold;
 mod seat;

@@ -72,9 +72,45 @@ impl Sale {
         self.log("VisitorsRequeued", body);
     }
 
+    /// Waits as in the logs of 0.9.0.
     fn wait(&mut self, venue: Option<&str>) {
         self.decline(venue);
         self.log_at_once("VisitorsWentAway", json!({"tickets": [ANN]}));
+    }
+
+    fn wait_with_party(&mut self, venue: &str, seats: u32) {
+        let party = json!({"seats": seats, "wheelchair": false});
+        self.log("VenueWaitStarted", json!({"ticket": ANN, "number": 1, "venue": venue, "party": party}));
+    }
+
+    /// Calls her to the venue's showing, for two seats.
+    fn call(&mut self, venue: &str) {
+        let called = [json!({"ticket": ANN, "number": 1, "party": {"seats": 2, "wheelchair": false}})];
+        let showing = venue.to_lowercase();
+        self.log(
+            "VisitorsCalled",
+            json!({"venue": venue, "showing": showing, "called": called, "enter_by": 0}),
+        );
+    }
+
+    fn end_call(&mut self, ticket: Ticket, showing: &str, outcome: &str) {
+        let call = json!({"ticket": ticket, "number": 1, "showing": showing, "outcome": outcome,
+                          "party": {"seats": 2, "wheelchair": false}});
+        self.log("CallsEnded", json!({"calls": [call]}));
+    }
+
+    /// The seats that are wanted in Gangnam and in Jeju.
+    fn seats_wanted(&self) -> [i64; 2] {
+        ["gangnam", "jeju"].map(|venue| self.demand.venues[&Some(venue.to_owned())].seats_wanted)
+    }
+
+    /// The outcomes of her waits, and those of her calls.
+    fn outcomes(&self, ticket: Ticket) -> [Vec<&str>; 2] {
+        let WaitHistory { waits, calls } = &self.demand.waits[&ticket];
+        [
+            waits.iter().map(|wait| wait.end.map_or("open", |(_, outcome)| outcome.name())).collect(),
+            calls.iter().map(|call| call.end.map_or("open", |(_, outcome)| outcome.as_str())).collect(),
+        ]
     }
 
     fn hold(&mut self, showing: &str, seats: &[&str]) {
@@ -175,6 +211,82 @@ fn a_wait_moves_to_her_new_queue_ticket_and_ends_with_it() {
 
     sale.log("AdmissionsExpired", json!({"away": [], "spent": [ANNS_LAPTOP]}));
     assert_eq!(sale.counted(), (Some("Gangnam"), FanOutcome::Left));
+}
+
+#[test]
+fn a_party_is_wanted_at_the_venue_of_her_latest_wait_until_she_holds_seats() {
+    let mut sale = Sale::new();
+    sale.wait_with_party("Gangnam", 4);
+    assert_eq!(sale.seats_wanted(), [4, 0]);
+
+    sale.wait_with_party("Jeju", 2);
+    sale.call("Jeju");
+    sale.end_call(ANN, "jeju", "declined");
+    sale.call("Jeju");
+    assert_eq!(sale.seats_wanted(), [0, 2]);
+    assert_eq!(sale.counted(), (Some("Jeju"), FanOutcome::AskedToWait));
+
+    sale.hold("jeju", &["A1", "A2"]);
+    sale.end_call(ANN, "jeju", "held");
+    assert_eq!(sale.seats_wanted(), [0, 0]);
+    assert_eq!(sale.outcomes(ANN), [["changed", "held"], ["declined", "held"]]);
+}
+
+#[test]
+fn a_fan_no_longer_waits_after_she_stops_misses_a_call_or_leaves() {
+    for (kind, body, outcome, part) in [
+        (
+            "VenueWaitStopped",
+            json!({"ticket": ANN, "number": 1, "venue": "Jeju"}),
+            "stopped",
+            FanOutcome::Queuing,
+        ),
+        ("AdmissionsExpired", json!({"away": [ANN], "spent": []}), "missed", FanOutcome::Queuing),
+        ("AdmissionsExpired", json!({"away": [], "spent": [ANN]}), "missed", FanOutcome::Left),
+        ("VisitorLeft", json!({"ticket": ANN, "state": "left"}), "left", FanOutcome::Left),
+    ] {
+        let mut sale = Sale::new();
+        sale.wait_with_party("Jeju", 2);
+        sale.log(kind, body);
+
+        assert_eq!(sale.counted(), (Some("Jeju"), part));
+        assert_eq!(sale.seats_wanted(), [0, 0]);
+        assert_eq!(sale.outcomes(ANN)[0], [outcome]);
+    }
+}
+
+#[test]
+fn a_wait_of_an_old_log_is_for_one_seat_and_survives_a_missed_turn() {
+    let mut sale = Sale::new();
+    sale.wait(Some("Gangnam"));
+    sale.log("AdmissionsExpired", json!({"away": [ANN], "spent": []}));
+
+    assert_eq!(sale.seats_wanted(), [1, 0]);
+}
+
+#[test]
+fn a_fan_whom_the_previous_release_stored_waits_for_one_seat() {
+    let stored = r#"{"latest_wait": {"time": {"offset": 7, "at": 0}, "venue": "jeju"}, "is_waiting": true}"#;
+    let fan: Fan = serde_json::from_str(stored).unwrap();
+
+    assert_eq!((fan.venue().as_deref(), fan.seats_wanted()), (Some("jeju"), 1));
+}
+
+#[test]
+fn her_waits_and_calls_follow_her_place_to_a_new_queue_ticket() {
+    let mut sale = Sale::new();
+    sale.wait_with_party("Gangnam", 2);
+    sale.call("Gangnam");
+    sale.wait_with_party("Jeju", 2);
+    sale.end_call(ANN, "gangnam", "changed");
+    sale.call("Jeju");
+    sale.log(
+        "TicketMoved",
+        json!({"from": ANN, "to": ANNS_LAPTOP, "state": "admitted", "subject": "0".repeat(64)}),
+    );
+    sale.end_call(ANNS_LAPTOP, "jeju", "withdrawn");
+
+    assert_eq!(sale.outcomes(ANNS_LAPTOP), [["changed", "open"], ["changed", "withdrawn"]]);
 }
 
 #[test]

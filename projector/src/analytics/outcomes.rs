@@ -76,6 +76,13 @@ fn status_changes(event: &Event) -> Vec<(Ticket, &'static str)> {
         }
         Event::TicketsAbandoned(event) => all(&event.tickets, "away"),
         Event::VisitorsAdmitted(event) => event.admitted.iter().map(|one| (one.ticket, "admitted")).collect(),
+        Event::VenueWaitStarted(event) => vec![(event.ticket, "away")],
+        Event::VenueWaitStopped(event) => vec![(event.ticket, "waiting")],
+        Event::VisitorsCalled(event) => event.called.iter().map(|one| (one.ticket, "admitted")).collect(),
+        Event::CallsEnded(event) => {
+            let waiting_again = event.calls.iter().filter(|call| call.outcome.resumes_wait());
+            waiting_again.map(|call| (call.ticket, "away")).collect()
+        }
         Event::AdmissionsExpired(event) => [all(&event.away, "missed"), all(&event.spent, "missed")].concat(),
         Event::VisitorEntered(event) => vec![(event.ticket, "inside")],
         Event::VisitorLeft(event) => vec![(event.ticket, status_label(event.state))],

@@ -1,14 +1,16 @@
-//! The demand for each venue, in Postgres. `migrations/0047_demand.sql` defines its tables and SQL views.
+//! The demand for each venue, in Postgres. `migrations/0047_demand.sql` and `0060_venue_waits.sql` define its
+//! tables and SQL views.
 
 mod load;
 mod save;
+mod waits;
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use async_trait::async_trait;
 use sqlx::{PgConnection, Row};
-use usher_events::demand::{DemandRecord, VenueKey, WaitingFans};
+use usher_events::demand::{DemandRecord, VenueKey, Waiting, WaitingFans};
 use usher_events::ids::OpeningId;
 use usher_log::Partition;
 use usher_outbound::database::Database;
@@ -27,12 +29,15 @@ pub(crate) const DEMAND_TABLES: &[&str] = &[
     "analytics.demand_showings",
     "analytics.demand_plans",
     "analytics.demand_policies",
+    "analytics.demand_waits",
+    "analytics.demand_calls",
 ];
 
 /// Stands for the [`VenueKey`] `None` in primary keys. No real key contains punctuation.
 const NO_VENUE: &str = "-";
 
-/// The projection of which venue each fan came for, and of when each venue sold out. Cheap to clone.
+/// The projection of which venue each fan came for, of their waits and calls, and of when each venue sold out. Cheap to
+/// clone.
 #[derive(Debug, Clone)]
 pub struct PostgresDemand {
     checkpoints: Checkpoints,
@@ -74,7 +79,10 @@ impl Tables for PostgresDemand {
             let mut after = before.clone();
             records.iter().for_each(|record| after.apply(record));
 
-            save::changes(connection, opening, batch.partition.cast_signed(), &before, &after).await?;
+            let partition = batch.partition.cast_signed();
+            save::changes(connection, opening, partition, &before, &after).await?;
+            waits::follow_moves(connection, opening, &before, &records).await?;
+            waits::save(connection, opening, partition, &after).await?;
         }
         Ok(())
     }
@@ -94,17 +102,19 @@ impl DemandReader for PostgresDemand {
         // Every opening that the projection has reached has the row for no venue.
         let query = with_checkpoint!(
             "demand",
-            "SELECT true AS found, nullif(venue_key, $3) AS venue_key, asked_to_wait FROM analytics.demand_venues
-             WHERE opening = $2 AND (asked_to_wait > 0 OR venue_key = $3)"
+            "SELECT true AS found, nullif(venue_key, $3) AS venue_key, asked_to_wait, asked_to_wait + extra_seats AS seats
+             FROM analytics.demand_venues WHERE opening = $2 AND (asked_to_wait > 0 OR venue_key = $3)"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(NO_VENUE);
 
         decode_rows(fetch_rows(&self.checkpoints.pool, query).await?, |rows| {
             let mut waiting = WaitingFans::new();
             for row in &rows {
-                waiting.insert(row.try_get("venue_key")?, from_bigint(row.try_get("asked_to_wait")?));
+                let fans = from_bigint(row.try_get("asked_to_wait")?);
+                let seats = from_bigint(row.try_get("seats")?);
+                waiting.insert(row.try_get("venue_key")?, Waiting { fans, seats });
             }
-            waiting.retain(|_, fans| *fans > 0);
+            waiting.retain(|_, waiting| waiting.fans > 0);
 
             Ok((!rows.is_empty()).then_some(waiting))
         })

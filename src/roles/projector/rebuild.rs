@@ -123,7 +123,7 @@ impl View {
             ],
             Self::Demand => &[
                 "unavailable: the Dashboard's counts of fans who asked to wait",
-                "incomplete: the SQL views venue_demand_v1 and visitor_venues_v1",
+                "incomplete: the SQL views venue_demand_v1, visitor_venues_v1, venue_waits_v1 and venue_calls_v1",
             ],
         }
     }

@@ -130,6 +130,7 @@ fn clear_fallback_fields(view: &str, path: &str, body: &mut Value) {
             body["others_asked_to_wait"] = Value::Null;
             for venue in body["venues"].as_array_mut().unwrap() {
                 venue["asked_to_wait"] = Value::Null;
+                venue["seats_wanted"] = Value::Null;
             }
         }
         _ => {}

@@ -39,6 +39,18 @@ fn assert_lists_waiting_fans(rows: &[Value], sale: &NationalSale) {
     );
 }
 
+/// Asserts that rows with the columns of `venue_waits_v1` and `venue_calls_v1` have the open waits, and the one call that
+/// a fan answered.
+fn assert_lists_waits_and_calls(waits: &[Value], calls: &[Value], sale: &NationalSale) {
+    let open = waits.iter().filter(|wait| wait["outcome"].is_null());
+    let wanted: usize = sale.books.values().map(|book| book.seats_wanted).sum();
+    assert_eq!(open.map(|wait| wait["seats"].as_u64().unwrap()).sum::<u64>(), wanted as u64);
+
+    let ended = calls.iter().filter(|call| !call["outcome"].is_null());
+    let ended = Vec::from_iter(ended.map(|call| json!([call["showing"], call["outcome"]])));
+    assert_eq!(ended, Vec::from_iter(sale.has_waits.then(|| json!(["extra", "held"]))));
+}
+
 async fn assert_dashboard_agrees(api: &ApiClient, sale: &NationalSale) {
     let path = format!("/sales/venues?after={}", sale.as_of);
     let sales = until("the counts of fans", async || {
@@ -51,8 +63,13 @@ async fn assert_dashboard_agrees(api: &ApiClient, sale: &NationalSale) {
     for venue in sales["venues"].as_array().unwrap() {
         let book = &sale.books[&venue["venue"].as_str().map(str::to_owned)];
         assert_eq!(
-            json!([venue["asked_to_wait"], venue["booked"], venue["sold_out"]]),
-            json!([book.asked_to_wait, book.seats_booked, book.seats_booked == book.seats]),
+            json!([venue["asked_to_wait"], venue["seats_wanted"], venue["booked"], venue["sold_out"]]),
+            json!([
+                book.asked_to_wait,
+                book.seats_wanted,
+                book.seats_booked,
+                book.seats_booked == book.seats
+            ]),
             "{venue}"
         );
     }
@@ -72,6 +89,7 @@ async fn assert_export_and_report_agree(sale: &NationalSale, environment: &[(Str
     };
     assert_eq!(books_from(&table("venue_demand_v1")), sale.books);
     assert_lists_waiting_fans(&table("visitor_venues_v1"), sale);
+    assert_lists_waits_and_calls(&table("venue_waits_v1"), &table("venue_calls_v1"), sale);
 
     let fans: u64 = table("venue_demand_v1").iter().map(|row| row["fans"].as_u64().unwrap()).sum();
     assert_eq!(table("funnel_v1")[0]["joined"], fans, "the parts must add up to the released total");
@@ -96,15 +114,19 @@ async fn assert_sql_agrees(url: &str, sale: &NationalSale) {
 
     assert_eq!(books_from(&venues), sale.books);
     assert_lists_waiting_fans(&rows("visitor_venues_v1").await, sale);
+    assert_lists_waits_and_calls(&rows("venue_waits_v1").await, &rows("venue_calls_v1").await, sale);
 }
 
 /// Runs the sale on `serve`, and returns it with the running process.
-async fn sell_in_one_process(environment: &[(String, String)]) -> (NationalSale, Process, ApiClient) {
+async fn sell_in_one_process(
+    environment: &[(String, String)],
+    has_waits: bool,
+) -> (NationalSale, Process, ApiClient) {
     let usher = Process::start(&["serve"], environment);
     usher.ready().await;
     let api = ApiClient::new(vec![usher.url()], usher.url(), OPENING);
 
-    (NationalSale::run(&api, 1).await, usher, api)
+    (NationalSale::run(&api, 1, has_waits).await, usher, api)
 }
 
 #[tokio::test]
@@ -112,14 +134,14 @@ async fn every_report_agrees_with_the_books_in_a_single_process_and_after_a_rest
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let environment = environment(&dir);
-    let (sale, mut usher, api) = sell_in_one_process(&environment).await;
+    let (sale, mut usher, api) = sell_in_one_process(&environment, true).await;
 
     assert_dashboard_agrees(&api, &sale).await;
     assert_export_and_report_agree(&sale, &environment).await;
 
-    let (ticket, _) = sale.waiting_tickets().find(|(_, venue)| venue.is_some()).unwrap();
+    let (ticket, _) = sale.waiting_tickets().next().unwrap();
     let public = api.query(&format!("/tickets/{ticket}"), "").await;
-    assert_eq!(public.body["state"], "away");
+    assert!(["waiting", "admitted"].map(Value::from).contains(&public.body["state"]), "{public:?}");
     assert!(!public.body.to_string().contains("Cinema"), "her venue must not be public: {public:?}");
 
     usher.stop_and_restart().await;
@@ -134,7 +156,7 @@ async fn every_report_agrees_with_the_books_when_commands_are_forwarded_and_afte
     let roles = RoleProcesses::start(&deployment, 2).await;
     let api = roles.api_client(OPENING);
     let postgres = deployment.setting("USHER_POSTGRES__URL");
-    let sale = NationalSale::run(&api, 2).await;
+    let sale = NationalSale::run(&api, 2, true).await;
 
     assert_dashboard_agrees(&api, &sale).await;
     assert_sql_agrees(postgres, &sale).await;
@@ -174,7 +196,7 @@ fn assert_only_references_are_reported(binary: &str, dir: &Path) {
 async fn the_previous_release_audits_copies_and_serves_a_log_with_metadata() {
     let _permit = machine::exclusive_permit().await;
     let original = tempfile::tempdir().unwrap();
-    let (sale, mut usher, _) = sell_in_one_process(&environment(&original)).await;
+    let (sale, mut usher, _) = sell_in_one_process(&environment(&original), false).await;
     usher.stop().await;
 
     let old = previous_binary();

@@ -79,7 +79,7 @@ for (const language of ["en", "ko"]) {
 
     const context = await newContext(browser, PHONE);
     const page = await openPage(context, pathToFileURL(file).href);
-    assert.equal(await page.locator(".venues tbody th:has(small)").count(), VENUE_COUNT);
+    assert.equal(await page.locator("#venues tbody th:has(small)").count(), VENUE_COUNT);
     await assertAccessible(page, `audit-report-venues-${language}`);
 
     await page.emulateMedia({ media: "print" });

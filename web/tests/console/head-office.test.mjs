@@ -155,8 +155,9 @@ test("a venue's sales omit its cancelled showings, and its seats left omit those
   await sellSeats(service, "tour", "next", ["A1"]);
   const { as_of: asOf } = await service.operate("PATCH", "tour/showings/cancelled", { cancelled: true });
 
+  const nobodyWaits = { asked_to_wait: 0, seats_wanted: 0 };
   assert.deepEqual((await pollOpening(service, "tour", `/sales/venues?after=${asOf}`)).venues, [
-    { ...place(1), free: 7, held: 0, booked: 1, seats_left: 3, ended: false, sold_out: false, asked_to_wait: 0 },
-    { ...place(3), free: 4, held: 0, booked: 0, seats_left: 0, ended: true, sold_out: false, asked_to_wait: 0 },
+    { ...place(1), free: 7, held: 0, booked: 1, seats_left: 3, ended: false, sold_out: false, ...nobodyWaits },
+    { ...place(3), free: 4, held: 0, booked: 0, seats_left: 0, ended: true, sold_out: false, ...nobodyWaits },
   ]);
 });

@@ -240,6 +240,7 @@ kind-reserved = Seats kept off sale by the seating plan
 kind-block = Seats blocked
 kind-unblock = Blocked or house seats put on sale
 kind-hold = Seats held without queueing
+kind-set-aside = Seats taken from called visitors
 kind-extension = Holds extended, or slow payments granted
 kind-release = Holds released, or slow payments ended
 kind-staff-sale = Seats booked for the box office
@@ -354,8 +355,8 @@ film-caption = Bookings that still stand, at their current seats.
 ## Venues
 
 venues-question = Where did visitors go without seats?
-venues-text = A visitor counts for the venue that their latest request to wait named, or else their first entry. These are the senders’ statements, which the log cannot prove. Nor does it show whether a waiting visitor’s page was still open.
-venues-note = Each visitor is in the first of the last five columns that fits, as of the last record. A booking counts even if it was cancelled later, and without a stated venue it counts as elsewhere. A venue sold out when it first had no seat left to book, apart from house seats and reserved wheelchair spaces; seats may have come back since. Choices to wait, which this report counts neither as departures nor as absences: { $choices }.
+venues-text = A visitor counts for the venue that their latest request to wait named, or else their first entry. These are the senders’ statements, which the log cannot prove.
+venues-note = Each visitor is in the first column from “Booked there” to “Left” that fits, as of the last record. A booking counts even if it was cancelled later, and without a stated venue it counts as elsewhere. The seats wanted are those of the visitors under “Asked to wait”. A venue sold out when it first had no seat left to book, apart from house seats and reserved wheelchair spaces; seats may have come back since.
 venues-all = All
 venues-not-stated = Not stated
 column-venue = Venue
@@ -367,6 +368,31 @@ column-booked-elsewhere = Booked elsewhere
 column-asked-to-wait = Asked to wait
 column-queuing = Still queuing
 column-left-queue = Left
+column-seats-wanted = Seats wanted
+
+## Waits and calls. The outcomes are named as in the exported tables.
+
+waits-question = What became of those who waited for a venue?
+waits-answer = Visitors who waited: { $visitors }. Waits: { $waits }. Calls: { $calls }.
+waits-text = Every wait counts for its own venue, so a visitor can have several. A choice to wait counts neither as a departure nor as an absence in this report.
+waits-old = Waits from before usher 0.10: { $n }. Each counts as one seat, and had no calls: the visitor’s page watched the venue, and the log does not show whether it stayed open.
+calls-text = When seats become free at a venue, the server sets them aside for the waiting visitors whose parties fit, by queue number, and calls them. A visitor who declines, or whose call is withdrawn, goes on waiting.
+column-wait-total = Waits
+column-wait-held = Held seats
+column-wait-changed = Changed
+column-wait-stopped = Stopped
+column-wait-missed = Missed a call
+column-wait-left = Left
+column-wait-open = Still waiting
+column-call-total = Calls
+column-call-held = Held there
+column-call-held_other = Other showing
+column-call-declined = Declined
+column-call-changed = Changed
+column-call-missed = Missed
+column-call-left = Left
+column-call-withdrawn = Withdrawn
+column-call-open = Open
 
 ## Order and draw
 
@@ -378,6 +404,7 @@ order-text = Each dot is one admission. { $in_turn } of { $all } came as soon as
 order-late = The others came later: { $away } because the visitor was marked away, and { $missed } because the visitor had missed an earlier turn. Thin lines show the delay.
 order-requeued = Another { $requeued } went to visitors who had found no seats, or declined them, in an earlier turn.
 order-waited = Another { $waited } went to visitors who had chosen to wait for a venue.
+order-calls = Calls for a venue follow that venue’s own order, and are not in this chart: { $calls }.
 draw-question = How was the order drawn?
 draw-held = The order follows from the seed, the lobby and a public random value.
 draw-open-to-influence = The order was computed correctly, but the organiser could have influenced it.
@@ -553,6 +580,7 @@ act-draw = Submitted the beacon’s value for the draw.
 act-admitted = Admitted { $visitors } manually.
 act-removed = Removed { $tickets }.
 act-paid = Paid { $paid } instead of { $price }.
+act-calls-withdrawn = Calls withdrawn: { $who }.
 act-deadline = New deadline: { $time }.
 act-step = { $event ->
     [SeatsUnblocked] Unblocked { $count }: { $seats }.

@@ -140,6 +140,46 @@ why-came-back-reserved = Reserved for wheelchair users and their companions amon
 why-none-came-back-unstated = During the wait, no seats became free at the venues that had been sold out.
 why-came-back-unstated = During the wait, seats became free at these venues that had been sold out: { $venues }.
 
+## Calls. The outcomes are named as in the log.
+
+why-party =
+    { $seats ->
+        [one] 1 seat
+       *[other] { $seats } seats
+    }
+why-party-wheelchair =
+    { $seats ->
+        [one] 1 wheelchair space
+       *[other] { $seats } seats including a wheelchair space
+    }
+why-wait-party = Asked for { $party }.
+why-wait-ahead =
+    { $ahead ->
+        [0] Nobody with a lower number was waiting for it.
+        [one] 1 visitor with a lower number was waiting for it.
+       *[other] { $ahead } visitors with lower numbers were waiting for it.
+    }
+why-wait-stopped = Stopped waiting for the venue, and queued for a turn with the same number.
+why-wait-over = The wait for { $venue } ended after { $duration }.
+why-called = Was called, and could enter until { $until }. Set aside: { $party } ({ $showing }).
+why-call-held = The call ended with a hold in that showing.
+why-call-held_other = The call ended with a hold in another showing, and its seats were no longer set aside.
+why-call-missed = The call was missed, and its seats were no longer set aside.
+why-call-left = The call ended with the visit, and its seats were no longer set aside.
+why-call-changed = The call ended because the visitor chose another venue or party, and its seats were no longer set aside.
+why-call-declined = Declined the call, and went on waiting for seats that become free later.
+why-call-withdrawn = The call was withdrawn, because staff had taken the seats or they had gone off sale. The visitor went on waiting.
+why-calls-lower =
+    { $calls ->
+        [one] 1 call there went to a lower number.
+       *[other] { $calls } calls there went to lower numbers.
+    }
+why-calls-higher =
+    { $calls ->
+        [one] 1 call there went to a higher number.
+       *[other] { $calls } calls there went to higher numbers.
+    } The rules allow that while this visitor has a call, or if this party does not fit or has passed up those seats.
+
 ## Holds
 
 why-held = Held { $seats } until { $until }.

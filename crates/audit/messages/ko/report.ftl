@@ -227,6 +227,7 @@ kind-reserved = 배치도에서 좌석 판매 제외
 kind-block = 좌석 판매 중지
 kind-unblock = 판매 중지 좌석·초대석 판매 전환
 kind-hold = 대기 없이 좌석 선점
+kind-set-aside = 호출된 방문자 몫의 좌석 사용
 kind-extension = 선점 연장·입금 대기 허용
 kind-release = 선점 해제·입금 대기 종료
 kind-staff-sale = 매표소 예매
@@ -338,8 +339,8 @@ film-caption = 취소되지 않은 예매를 현재 좌석 기준으로 표시�
 ## Venues
 
 venues-question = 어느 극장에서 좌석을 구하지 못했나?
-venues-text = 방문자는 마지막 대기 요청에 적힌 극장으로, 그것이 없으면 첫 입장 요청에 적힌 극장으로 집계합니다. 이는 요청을 보낸 쪽의 진술이며 로그로 증명할 수 없습니다. 기다리던 방문자의 페이지가 계속 열려 있었는지도 알 수 없습니다.
-venues-note = 각 방문자는 마지막 기록을 기준으로 오른쪽 다섯 열 중 처음 해당하는 열에 들어갑니다. 나중에 취소한 예매도 포함하며, 극장을 밝히지 않은 방문자의 예매는 다른 극장 예매로 셉니다. 매진 시각은 매표소 몫과 휠체어 전용석을 빼고 예매할 좌석이 처음 없어진 때이며, 그 뒤에 좌석이 다시 나왔을 수 있습니다. 극장 대기 신청 { $choices }건은 이 보고서에서 이탈이나 자리 비움으로 세지 않습니다.
+venues-text = 방문자는 마지막 대기 요청에 적힌 극장으로, 그것이 없으면 첫 입장 요청에 적힌 극장으로 집계합니다. 이는 요청을 보낸 쪽의 진술이며 로그로 증명할 수 없습니다.
+venues-note = 각 방문자는 마지막 기록을 기준으로 ‘방문자’ 다음 다섯 열 중 처음 해당하는 열에 들어갑니다. 나중에 취소한 예매도 포함하며, 극장을 밝히지 않은 방문자의 예매는 다른 극장 예매로 셉니다. 희망 좌석은 ‘극장 대기’에 해당하는 방문자가 신청한 좌석입니다. 매진 시각은 매표소 몫과 휠체어 전용석을 빼고 예매할 좌석이 처음 없어진 때이며, 그 뒤에 좌석이 다시 나왔을 수 있습니다.
 venues-all = 전체
 venues-not-stated = 밝히지 않음
 column-venue = 극장
@@ -351,6 +352,31 @@ column-booked-elsewhere = 다른 극장 예매
 column-asked-to-wait = 극장 대기
 column-queuing = 대기·선택 중
 column-left-queue = 이탈
+column-seats-wanted = 희망 좌석
+
+## Waits and calls. The outcomes are named as in the exported tables.
+
+waits-question = 극장을 기다린 방문자는 어떻게 되었나?
+waits-answer = 방문자 { $visitors }명이 { $waits }건 대기했고, 호출은 { $calls }건입니다.
+waits-text = 대기는 건마다 해당 극장으로 집계하므로 한 방문자의 대기가 여러 건일 수 있습니다. 극장 대기 신청은 이 보고서에서 이탈이나 자리 비움으로 세지 않습니다.
+waits-old = usher 0.10 이전의 대기 { $n }건은 각각 1석으로 세며 호출이 없습니다. 당시에는 방문자의 페이지가 극장을 지켜보았고, 페이지가 계속 열려 있었는지는 로그로 알 수 없습니다.
+calls-text = 극장에 좌석이 나오면 서버가 대기 번호 순으로 인원이 맞는 방문자의 좌석을 확보하고 호출합니다. 호출을 사양했거나 호출이 철회된 방문자는 계속 기다립니다.
+column-wait-total = 대기
+column-wait-held = 좌석 선점
+column-wait-changed = 변경
+column-wait-stopped = 중단
+column-wait-missed = 호출 놓침
+column-wait-left = 이탈
+column-wait-open = 대기 중
+column-call-total = 호출
+column-call-held = 해당 회차 선점
+column-call-held_other = 다른 회차 선점
+column-call-declined = 사양
+column-call-changed = 변경
+column-call-missed = 놓침
+column-call-left = 이탈
+column-call-withdrawn = 철회
+column-call-open = 진행 중
 
 ## Order and draw
 
@@ -362,6 +388,7 @@ order-text = 점 하나가 입장 허가 한 건입니다. { $all }건 중 { $in
 order-late = 나머지 중 { $away }건은 자리 비움으로 기록되어, { $missed }건은 앞선 차례를 놓쳐서 늦어졌습니다. 가는 선은 늦어진 시간입니다.
 order-requeued = 그 밖의 { $requeued }건은 앞선 차례에 좌석이 없었거나 좌석을 사양한 방문자의 입장입니다.
 order-waited = 그 밖의 { $waited }건은 원하는 극장의 좌석을 기다리기로 했던 방문자의 입장입니다.
+order-calls = 극장 대기자 호출 { $calls }건은 극장별 순서를 따르므로 이 그래프에 넣지 않았습니다.
 draw-question = 순서는 어떻게 추첨했나?
 draw-held = 순서는 시드, 대기실 명단, 공개 난수로 계산한 결과와 같습니다.
 draw-open-to-influence = 순서는 올바르게 계산되었지만, 주최 측이 영향을 줄 수 있었습니다.
@@ -528,6 +555,7 @@ act-draw = 추첨에 쓸 공개 난수를 제출했습니다.
 act-admitted = { $visitors }을 수동으로 입장시켰습니다.
 act-removed = { $tickets }을 제거했습니다.
 act-paid = 가격은 { $price }, 결제 금액은 { $paid }입니다.
+act-calls-withdrawn = 철회된 호출: { $who }.
 act-deadline = 새 기한: { $time }.
 act-step = { $event ->
     [SeatsUnblocked] { $count }의 판매 중지를 해제했습니다: { $seats }.

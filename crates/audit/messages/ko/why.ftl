@@ -116,6 +116,29 @@ why-came-back-reserved = 그중 { $reserved }석은 휠체어 이용자와 동�
 why-none-came-back-unstated = 기다리는 동안 매진 상태였던 극장에는 새로 나온 좌석이 없었습니다.
 why-came-back-unstated = 매진 상태였다가 기다리는 동안 좌석이 나온 극장: { $venues }.
 
+## Calls. The outcomes are named as in the log.
+
+why-party = { $seats }석
+why-party-wheelchair = 휠체어석 포함 { $seats }석
+why-wait-party = 신청한 좌석은 { $party }입니다.
+why-wait-ahead =
+    { $ahead ->
+        [0] 이 극장을 기다리는 앞 번호는 없었습니다.
+       *[other] 앞 번호 { $ahead }명이 이 극장을 기다리고 있었습니다.
+    }
+why-wait-stopped = 극장 대기를 그만두고 원래 번호로 입장 차례를 기다렸습니다.
+why-wait-over = { $venue } 대기는 { $duration } 만에 끝났습니다.
+why-called = 호출을 받았고 { $until }까지 입장할 수 있었습니다. 확보된 좌석: { $party } ({ $showing }).
+why-call-held = 해당 회차의 좌석을 선점해 호출이 끝났습니다.
+why-call-held_other = 다른 회차의 좌석을 선점해 호출이 끝났고, 좌석 확보가 풀렸습니다.
+why-call-missed = 호출을 놓쳐 좌석 확보가 풀렸습니다.
+why-call-left = 방문이 끝나면서 호출도 끝났고, 좌석 확보가 풀렸습니다.
+why-call-changed = 극장이나 인원을 바꿔 호출이 끝났고, 좌석 확보가 풀렸습니다.
+why-call-declined = 호출을 사양하고, 이후에 나오는 좌석을 계속 기다렸습니다.
+why-call-withdrawn = 운영자가 좌석을 가져갔거나 판매가 중지되어 호출이 철회되었습니다. 대기는 계속되었습니다.
+why-calls-lower = 이 극장의 호출 { $calls }건은 앞 번호가 받았습니다.
+why-calls-higher = 이 극장의 호출 { $calls }건은 뒤 번호가 받았습니다. 이 방문자가 이미 호출 중이거나, 좌석이 신청에 맞지 않거나, 그 좌석을 사양한 경우에는 규칙상 허용됩니다.
+
 ## Holds
 
 why-held = { $seats } 좌석을 { $until }까지 선점했습니다.

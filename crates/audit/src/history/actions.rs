@@ -3,6 +3,7 @@
 //! Only the event and the state before it decide an action's kind. Nothing here guesses at intent.
 
 mod classification;
+mod set_aside;
 
 use std::collections::HashSet;
 
@@ -36,7 +37,7 @@ action_kinds! {
     JoinRules, Pace, TimeLimits, SeatRules, PaymentRules,
     Source, Removal, Beacon, Pause, Bypass, Admission, VisitEnd,
     NewShowing, ShowingTime, ShowingCancellation, Reinstatement, Plan, Price,
-    Reserved, Block, Unblock, Hold, Extension, Release,
+    Reserved, Block, Unblock, Hold, SetAside, Extension, Release,
     StaffSale, ChannelSale, Payment, LatePayment, UnbookedPayment, Discount, Surcharge, TicketType,
     Move, Exchange, Cancellation, UnpaidEntry, DoorCorrection, Other,
 }
@@ -62,7 +63,7 @@ pub(crate) enum Audience {
     Queue,
 }
 
-/// The amounts, the deadline or the payer that an action set.
+/// The amounts, the deadline or the payer that an action set, or the calls that it ended.
 #[derive(Debug)]
 pub(crate) enum Terms {
     Paid {
@@ -72,6 +73,8 @@ pub(crate) enum Terms {
     Deadline(Timestamp),
     /// Staff paid a refund in the shop's place.
     TakenOver,
+    /// The calls of the visitors with these queue numbers were withdrawn.
+    CallsWithdrawn(Vec<u32>),
 }
 
 /// One thing that staff stated about a hall or a venue.
@@ -131,6 +134,8 @@ pub(super) struct Actions {
     record_count: usize,
     /// The number of visitors who are waiting or choosing.
     present: usize,
+    /// The offset of the record that a withdrawal of calls would be due to.
+    previous_offset: Offset,
     is_closed: bool,
     is_bypassed: bool,
     is_rolling_over: bool,

@@ -111,10 +111,6 @@ impl History {
                     None,
                 );
             }
-            Event::VenueWaitStarted(_)
-            | Event::VenueWaitStopped(_)
-            | Event::VisitorsCalled(_)
-            | Event::CallsEnded(_) => {}
             Event::VisitorWaitlisted(listed) => {
                 self.record_transition(
                     when,
@@ -131,6 +127,45 @@ impl History {
                     tickets
                         .iter()
                         .for_each(|it| self.record_transition(when, it, cause, TicketState::Waiting, None));
+                }
+            }
+            Event::VenueWaitStarted(wait) => {
+                self.record_transition(
+                    when,
+                    &wait.ticket,
+                    TransitionCause::WaitStarted,
+                    TicketState::Away,
+                    None,
+                );
+            }
+            Event::VenueWaitStopped(wait) => {
+                self.record_transition(
+                    when,
+                    &wait.ticket,
+                    TransitionCause::WaitStopped,
+                    TicketState::Waiting,
+                    None,
+                );
+            }
+            Event::VisitorsCalled(call) => call.called.iter().for_each(|it| {
+                let until = Some(call.enter_by);
+                self.record_transition(
+                    when,
+                    &it.ticket,
+                    TransitionCause::Called,
+                    TicketState::Admitted,
+                    until,
+                );
+            }),
+            Event::CallsEnded(ended) => {
+                for call in ended.calls.iter().filter(|call| call.outcome.resumes_wait()) {
+                    self.record_transition(
+                        when,
+                        &call.ticket,
+                        TransitionCause::WaitResumed,
+                        TicketState::Away,
+                        None,
+                    );
                 }
             }
             Event::TicketsAbandoned(abandoned) => abandoned.tickets.iter().for_each(|it| {

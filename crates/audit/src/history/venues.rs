@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use usher_events::demand::{Demand, DemandRecord, Fan, VenueDemand, VenueKey};
+use usher_events::demand::{Demand, DemandRecord, Fan, VenueDemand, VenueKey, WaitHistory};
 use usher_events::event::{Event, TicketState};
 use usher_events::plan::Showing;
 use usher_events::venues::name_key;
@@ -17,16 +17,16 @@ pub(super) struct VenueWishes {
     demand: Demand,
     /// The key of the venue that a record stated, by the record's offset.
     statements: HashMap<Offset, String>,
-    /// The venue of each choice to wait, by the offsets of both of its records.
+    /// The venue of each choice to wait, by its record's offset. Before 0.10.0 it had two records.
     wait_records: HashMap<Offset, VenueKey>,
     /// The visitors whose state is `Away` only because they chose to wait.
     waiting_visitors: HashSet<u32>,
-    counts: WaitCounts,
+    counts: OldWaitCounts,
 }
 
-/// How many of the log's declines, absences and returns are really part of a wait for a venue.
+/// How many of the log's declines, absences and returns are really part of a wait for a venue from before 0.10.0.
 #[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct WaitCounts {
+pub(crate) struct OldWaitCounts {
     /// The choices to wait. The log records each as one decline and one absence.
     pub(crate) started: u64,
     /// The waits that ended with a return to the queue.
@@ -35,6 +35,9 @@ pub(crate) struct WaitCounts {
 
 impl VenueWishes {
     pub(super) fn record_transition(&mut self, step: &TicketTransition) {
+        if matches!(step.how, TransitionCause::WaitStarted | TransitionCause::WaitResumed) {
+            self.waiting_visitors.insert(step.visitor);
+        }
         if step.became != TicketState::Away && self.waiting_visitors.remove(&step.visitor) {
             self.counts.returned += u64::from(step.how == TransitionCause::CameBack);
         }
@@ -73,6 +76,9 @@ impl History {
         wishes.demand.apply(&DemandRecord { offset, event, metadata, by_visitor });
         wishes.statements.extend(metadata.venue.as_deref().map(|venue| (offset, name_key(venue))));
 
+        if let Event::VenueWaitStarted(wait) = event {
+            wishes.wait_records.insert(offset, Some(name_key(&wait.venue)));
+        }
         if let Event::VisitorsWentAway(away) = event
             && let Some(ticket) = away.tickets.first()
             && let Some(fan) = wishes.demand.fans.get(ticket).filter(|fan| fan.chose_to_wait_with(offset))
@@ -84,9 +90,27 @@ impl History {
         }
     }
 
-    /// Whether `step` is the decline or the absence that together record a choice to wait for a venue.
+    /// Whether `step` records a choice to wait for a venue. Before 0.10.0, a decline and an absence did so together.
     pub(crate) fn is_choice_to_wait(&self, step: &TicketTransition) -> bool {
         self.venue_wishes.wait_records.contains_key(&step.when.offset)
+    }
+
+    /// Whether a visitor is away after `step` only because they wait for a venue.
+    pub(crate) fn waits_for_venue_after(&self, step: &TicketTransition) -> bool {
+        // Any other move of a place makes its visitor present.
+        let continues = matches!(step.how, TransitionCause::WaitResumed | TransitionCause::Moved);
+
+        step.became == TicketState::Away && (continues || self.is_choice_to_wait(step))
+    }
+
+    /// Returns a visitor's waits and calls, or `None` if they never waited for a venue.
+    pub(crate) fn waits_of(&self, visitor: &Visitor) -> Option<&WaitHistory> {
+        self.venue_wishes.demand.waits.get(&visitor.ticket)
+    }
+
+    /// Returns the visitors who ever waited for a venue, with their waits and calls.
+    pub(crate) fn waits(&self) -> impl Iterator<Item = (&Visitor, &WaitHistory)> {
+        self.visitors.iter().filter_map(|visitor| Some((visitor, self.waits_of(visitor)?)))
     }
 
     /// Returns the key of the venue that a visitor stated with `step`, or chose to wait for with it.
@@ -97,7 +121,7 @@ impl History {
         awaited.or_else(|| statements.get(&step.when.offset)).map(String::as_str)
     }
 
-    pub(crate) fn wait_counts(&self) -> WaitCounts {
+    pub(crate) fn old_wait_counts(&self) -> OldWaitCounts {
         self.venue_wishes.counts
     }
 

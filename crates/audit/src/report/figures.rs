@@ -12,6 +12,7 @@ use super::limits::{Unprovable, find_unprovable};
 use super::removals::{Removal, SourceRuling, removals, source_rules};
 use super::takings::Takings;
 use super::venues::VenueFigures;
+use super::waits::WaitFigures;
 use super::{Report, ReportOptions};
 use crate::evidence::Evidence;
 use crate::history::{
@@ -120,6 +121,8 @@ pub struct ReportFigures {
     pub(super) actions: Vec<ActionTotals>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) venues: Vec<VenueFigures>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) waits: Vec<WaitFigures>,
     /// How many of the opening's records, counted from its first, every verified witness cosigned.
     pub(super) witnessed_records: u64,
 }
@@ -183,6 +186,7 @@ impl ReportFigures {
             till: history.till.clone(),
             actions: ActionTotals::all(history),
             venues: VenueFigures::all(history),
+            waits: WaitFigures::all(history),
             witnessed_records: validator.witnessed_records(),
         };
 
@@ -195,7 +199,7 @@ impl ReportFigures {
 }
 
 fn without_venue_waits(totals: AuditTotals, history: &History) -> AuditTotals {
-    let waits = history.wait_counts();
+    let waits = history.old_wait_counts();
 
     AuditTotals {
         went_away: totals.went_away.saturating_sub(waits.started),

@@ -86,7 +86,8 @@ impl ReportPage<'_> {
         for step in &self.history.steps {
             let visitor = step.visitor as usize;
             missed[visitor] |= step.how == TransitionCause::Missed;
-            requeued[visitor] |= matches!(step.how, TransitionCause::Requeued { .. });
+            requeued[visitor] |=
+                matches!(step.how, TransitionCause::Requeued { .. } | TransitionCause::WaitStarted);
             chose_to_wait[visitor] |= self.history.is_choice_to_wait(step);
             if step.how != TransitionCause::Admitted {
                 continue;
@@ -146,6 +147,7 @@ impl ReportPage<'_> {
         let missed = admissions.iter().filter(late).filter(|admission| admission.had_missed_turn).count();
         let requeued = admissions.iter().filter(late).filter(|admission| admission.was_requeued).count();
         let waited = admissions.iter().filter(late).filter(|admission| admission.had_chosen_to_wait).count();
+        let calls = self.history.steps.iter().filter(|step| step.how == TransitionCause::Called).count();
 
         self.section(
             "order",
@@ -159,6 +161,7 @@ impl ReportPage<'_> {
                         @if requeued > waited { " " (t!(self, "order-requeued", requeued = requeued - waited)) }
                         @if waited > 0 { " " (t!(self, "order-waited", waited = waited)) }
                     }
+                    @if calls > 0 { " " (t!(self, "order-calls", calls = calls)) }
                 }
                 (self.scatter_plot("order-chart", &axis, (max_number, 470), shapes))
                 (self.sampling_note(drawn))

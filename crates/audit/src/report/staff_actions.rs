@@ -118,6 +118,10 @@ impl ReportPage<'_> {
             Terms::Paid { paid, price } => t!(self, "act-paid", paid = money(paid), price = money(price)),
             Terms::Deadline(at) => t!(self, "act-deadline", time = self.date_time(*at)),
             Terms::TakenOver => t!(self, "refund-taken-over"),
+            Terms::CallsWithdrawn(numbers) => {
+                let list = Vec::from_iter(numbers.iter().map(u32::to_string)).join(", ");
+                t!(self, "act-calls-withdrawn", who = t!(self, "queue-number", list = list))
+            }
         }
     }
 

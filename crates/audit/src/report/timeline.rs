@@ -65,20 +65,24 @@ impl ReportPage<'_> {
     }
 
     fn visitor_counts(&self) -> Vec<(Timestamp, VisitorCounts)> {
-        let mut states = vec![(TicketState::Lobby, false); self.history.visitors.len()];
+        let mut states = vec![(TicketState::Lobby, false, false); self.history.visitors.len()];
         let mut now: VisitorCounts = VisitorCounts::default();
         let mut series: Vec<(Timestamp, VisitorCounts)> = Vec::new();
         for step in &self.history.steps {
-            let (before, called) = &mut states[step.visitor as usize];
-            let chooses = |state: TicketState| matches!(state, TicketState::Admitted | TicketState::Inside);
+            let (before, called, took_room) = &mut states[step.visitor as usize];
+            let takes_room = match step.became {
+                // A visitor who is called for their venue takes no room until they enter.
+                TicketState::Admitted => step.how == TransitionCause::Admitted || *took_room,
+                state => state == TicketState::Inside,
+            };
             now.joined += u32::from(step.how == TransitionCause::Joined);
             if step.how == TransitionCause::Admitted && !std::mem::replace(called, true) {
                 now.admitted += 1;
             }
             now.dropped_out += u32::from(step.became.is_final() && !before.is_final() && !*called);
-            now.in_seat_window =
-                now.in_seat_window + u32::from(chooses(step.became)) - u32::from(chooses(*before));
+            now.in_seat_window = now.in_seat_window + u32::from(takes_room) - u32::from(*took_room);
             *before = step.became;
+            *took_room = takes_room;
             match series.last_mut().filter(|(at, _)| *at == step.when.at) {
                 Some((_, last)) => *last = now,
                 None => series.push((step.when.at, now)),

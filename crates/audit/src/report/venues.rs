@@ -12,7 +12,7 @@ use crate::formatting::format_count;
 use crate::history::{History, VenueTotals};
 
 /// The `column-*` messages of the table's counts, in the order of [`VenueFigures::counts`].
-const COUNT_COLUMNS: [&str; 8] = [
+const COUNT_COLUMNS: [&str; 9] = [
     "seats",
     "seats-booked",
     "fans",
@@ -21,6 +21,7 @@ const COUNT_COLUMNS: [&str; 8] = [
     "asked-to-wait",
     "queuing",
     "left-queue",
+    "seats-wanted",
 ];
 
 /// A venue's seats, and the visitors who stated it. The fields are those of the table `venue_demand_v1`.
@@ -42,6 +43,7 @@ pub(super) struct VenueFigures {
     asked_to_wait: u64,
     queuing: u64,
     left_queue: u64,
+    seats_wanted: u64,
     #[serde(skip)]
     has_showings: bool,
 }
@@ -52,7 +54,7 @@ impl VenueFigures {
     pub(super) fn all(history: &History) -> Vec<Self> {
         let mut venues = Vec::from_iter(history.venue_totals().iter().filter_map(|it| Self::of(history, it)));
         let named = venues.iter().filter(|it| it.venue.is_some()).count();
-        if named < 2 && history.wait_counts().started == 0 {
+        if named < 2 && history.waits().next().is_none() {
             return Vec::new();
         }
 
@@ -79,6 +81,7 @@ impl VenueFigures {
             asked_to_wait: fans(FanOutcome::AskedToWait),
             queuing: fans(FanOutcome::Queuing),
             left_queue: fans(FanOutcome::Left),
+            seats_wanted: u64::try_from(demand.seats_wanted).unwrap_or_default(),
             has_showings: totals.has_showings,
         };
 
@@ -95,6 +98,7 @@ impl VenueFigures {
             self.asked_to_wait,
             self.queuing,
             self.left_queue,
+            self.seats_wanted,
         ]
     }
 }
@@ -135,7 +139,7 @@ impl ReportPage<'_> {
             &answer,
             html! {
                 p { (t!(self, "venues-text")) }
-                p.note { (t!(self, "venues-note", choices = self.history.wait_counts().started)) }
+                p.note { (t!(self, "venues-note")) }
                 table.venues {
                     thead { tr {
                         th scope="col" { (t!(self, "column-venue")) }

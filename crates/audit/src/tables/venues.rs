@@ -1,8 +1,8 @@
-//! Builds the table of the demand for each venue, and that of the venues that visitors stated.
+//! Builds the tables of the demand for each venue, of the venues that visitors stated, and of their waits and calls.
 
-use usher_events::demand::FanOutcome;
+use usher_events::demand::{Call, FanOutcome, VenueKey, Wait};
 
-use super::ColumnType::{Text, Time, Whole};
+use super::ColumnType::{Text, Time, Whole, Yes};
 use super::{Cell, Row, Table};
 use crate::history::{History, VenueTotals, Visitor};
 
@@ -19,6 +19,7 @@ pub(super) fn venue_demand_table(history: &History) -> Table<'_> {
         ];
         row.extend(parts.map(Cell::from));
         row.push(history.halls.venue_name(demand.name.as_deref()).into());
+        row.push(demand.seats_wanted.into());
         row
     };
 
@@ -31,12 +32,12 @@ pub(super) fn venue_demand_table(history: &History) -> Table<'_> {
         ("fans", Whole),
     ];
     columns.extend(FanOutcome::ALL.map(|outcome| (outcome.name(), Whole)));
-    columns.push(("venue_name", Text));
+    columns.extend([("venue_name", Text), ("seats_wanted", Whole)]);
     Table::with_added_columns(
         history,
         "venue_demand_v1",
         &columns,
-        1,
+        2,
         history.venue_totals().into_iter().map(row),
     )
 }
@@ -72,4 +73,80 @@ pub(super) fn visitor_venues_table(history: &History) -> Table<'_> {
         1,
         history.visitors.iter().filter_map(row),
     )
+}
+
+/// Returns the cells `venue` and `venue_name`.
+fn venue_cells(history: &History, venue: &VenueKey) -> [Cell; 2] {
+    let id = venue.as_ref().and_then(|key| history.venue_id(key));
+    [id.into(), history.halls.venue_name(id).into()]
+}
+
+pub(super) fn venue_waits_table(history: &History) -> Table<'_> {
+    let row = move |visitor: &Visitor, wait: &Wait| {
+        let [venue, venue_name] = venue_cells(history, &wait.venue);
+        vec![
+            wait.start.offset.into(),
+            visitor.ticket.to_string().into(),
+            venue,
+            venue_name,
+            i64::from(wait.party().seats).into(),
+            wait.party().wheelchair.into(),
+            wait.start.at.into(),
+            wait.end.map(|(time, _)| time.at).into(),
+            wait.end.map(|(_, outcome)| outcome.name()).into(),
+        ]
+    };
+
+    let columns = &[
+        ("wait", Whole),
+        ("ticket", Text),
+        ("venue", Text),
+        ("venue_name", Text),
+        ("seats", Whole),
+        ("wheelchair", Yes),
+        ("started_at", Time),
+        ("ended_at", Time),
+        ("outcome", Text),
+    ];
+    let rows =
+        history.waits().flat_map(move |(visitor, own)| own.waits.iter().map(move |it| row(visitor, it)));
+    Table::new(history, "venue_waits_v1", columns, rows)
+}
+
+pub(super) fn venue_calls_table(history: &History) -> Table<'_> {
+    let row = move |visitor: &Visitor, call: &Call| {
+        let [venue, venue_name] = venue_cells(history, &call.venue);
+        vec![
+            call.wait.into(),
+            visitor.ticket.to_string().into(),
+            i64::from(call.number).into(),
+            venue,
+            venue_name,
+            call.showing.as_str().into(),
+            i64::from(call.party.seats).into(),
+            call.party.wheelchair.into(),
+            call.start.at.into(),
+            call.enter_by.into(),
+            call.end.map(|(time, _)| time.at).into(),
+            call.end.map(|(_, outcome)| outcome.as_str()).into(),
+        ]
+    };
+
+    let columns = &[
+        ("wait", Whole),
+        ("ticket", Text),
+        ("number", Whole),
+        ("venue", Text),
+        ("venue_name", Text),
+        ("showing", Text),
+        ("seats", Whole),
+        ("wheelchair", Yes),
+        ("called_at", Time),
+        ("enter_by", Time),
+        ("ended_at", Time),
+        ("outcome", Text),
+    ];
+    let rows =
+        history.waits().flat_map(move |(visitor, own)| own.calls.iter().map(move |it| row(visitor, it)));
+    Table::new(history, "venue_calls_v1", columns, rows)
 }

@@ -117,7 +117,10 @@ impl VisitorBehaviour {
             let is_typical = !by_visitor[visitor as usize].iter().any(|step| {
                 matches!(
                     step.how,
-                    TransitionCause::Waitlisted | TransitionCause::Removed | TransitionCause::Requeued { .. }
+                    TransitionCause::Waitlisted
+                        | TransitionCause::Removed
+                        | TransitionCause::Requeued { .. }
+                        | TransitionCause::WaitStarted
                 )
             });
             if visit.is_some() && is_typical {
@@ -164,7 +167,7 @@ impl VisitorBehaviour {
 /// A hold, when and how it ended, when it was paid for, and whether that payment was slow.
 type HoldOutcome<'a> = (&'a Hold, Option<(EventTime, HoldEnd)>, Option<EventTime>, bool);
 
-/// Leaves out the turns in which a visitor chose to wait for a venue, if they held seats afterwards. The simulation gives
+/// Leaves out the turns and calls after which a visitor waited for a venue, if they held seats later. The simulation gives
 /// each visitor one turn, and would otherwise count such a buyer as having left without seats.
 fn skip_venue_waits<'a>(
     history: &History,
@@ -172,8 +175,9 @@ fn skip_venue_waits<'a>(
     holds: &[HoldOutcome<'_>],
 ) -> &'a [TicketTransition] {
     let Some((first_hold, ..)) = holds.first() else { return steps };
-    let last_wait =
-        steps.iter().rposition(|step| step.when < first_hold.created_at() && history.is_choice_to_wait(step));
+    let last_wait = steps
+        .iter()
+        .rposition(|step| step.when < first_hold.created_at() && history.waits_for_venue_after(step));
 
     &steps[last_wait.unwrap_or(0)..]
 }
@@ -181,14 +185,14 @@ fn skip_venue_waits<'a>(
 /// Returns a visitor's visit after their first admission, or after the second if they missed the first.
 /// Returns `None` if the log does not contain the whole visit.
 fn observed_visit(steps: &[TicketTransition], holds: &[HoldOutcome<'_>]) -> Option<ObservedVisit> {
-    let admission = steps.iter().position(|step| step.how == TransitionCause::Admitted)?;
+    let admission = steps.iter().position(TicketTransition::starts_turn)?;
     let first = steps[admission];
     let next = steps.get(admission + 1)?;
     if next.how == TransitionCause::Entered {
         return visit_from_entry(steps, holds, first, *next);
     }
     // A visitor who declines without entering has not missed the turn, and frees the slot at that moment.
-    if matches!(next.how, TransitionCause::Requeued { declined: true, .. }) {
+    if matches!(next.how, TransitionCause::Requeued { declined: true, .. } | TransitionCause::WaitStarted) {
         let left_after_ms = next.when.at.ms_since(first.when.at);
         return Some(ObservedVisit { entered_after_ms: Some(0), left_after_ms, ..ObservedVisit::default() });
     }

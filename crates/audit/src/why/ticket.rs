@@ -32,6 +32,9 @@ impl LocalizedExplainer<'_> {
             }
         }
 
+        let waits = self.history.waits_of(&self.history.visitors[at as usize]);
+        told.extend(waits.into_iter().flat_map(|waits| self.explain_waits_and_calls(waits, number)));
+
         told.sort_by_key(|told| told.when);
         // When a visit's end also ends a hold, the hold's statement repeats the visit's, so keep only the
         // longer one.
@@ -42,6 +45,9 @@ impl LocalizedExplainer<'_> {
             }
             repeats
         });
+        if let Some(waits) = waits {
+            self.add_wait_summaries(&mut told, waits, number);
+        }
 
         let id = if number == 0 { "why-ticket-title-unnumbered" } else { "why-ticket-title" };
         let title = say!(
@@ -173,13 +179,19 @@ impl LocalizedExplainer<'_> {
                 )
             }
             TransitionCause::TimeUp => ("VisitsEnded", say!(language, "why-visit-over")),
-            // A booking that ends the visit needs no statement here, because the booking has its own.
-            TransitionCause::Booked => return None,
+            TransitionCause::WaitStopped => {
+                ("VenueWaitStopped", with_ahead(say!(language, "why-wait-stopped")))
+            }
+            // These need no statement here, because the booking, the wait or the call has its own.
+            TransitionCause::Booked
+            | TransitionCause::WaitStarted
+            | TransitionCause::Called
+            | TransitionCause::WaitResumed => return None,
         };
 
         // If this step ends the queue ticket too, the conclusion says which seats came back.
-        let finished_wait =
-            venue_wait.filter(|_| step.became != TicketState::Away && !step.became.is_final());
+        let is_back = step.became != TicketState::Away && !step.became.is_final();
+        let finished_wait = venue_wait.filter(|wait| is_back && !wait.is_kept_by_writer());
         let meanwhile = finished_wait.and_then(|wait| self.explain_seats_meanwhile(&wait, step.when));
 
         Some(statement(step.when, event, join_sentences([Some(says), meanwhile])))
@@ -199,8 +211,7 @@ impl LocalizedExplainer<'_> {
     }
 
     fn explain_missed_admission(&self, step: &TicketTransition, before: &[TicketTransition]) -> String {
-        let deadline =
-            before.iter().rfind(|step| step.how == TransitionCause::Admitted).and_then(|step| step.until);
+        let deadline = before.iter().rfind(|step| step.starts_turn()).and_then(|step| step.until);
         if self.history.closed_at().is_some_and(|closed| closed < step.when && Some(closed.at) < deadline) {
             return say!(self.language, "why-missed-closed");
         }

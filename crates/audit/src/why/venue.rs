@@ -11,7 +11,7 @@ const MAX_NAMED_VENUES: usize = 10;
 
 /// A wait for a venue.
 pub(super) struct VenueWait<'a> {
-    /// The step that ended the visitor's turn.
+    /// The step with which the visitor chose to wait.
     decline: &'a TicketTransition,
     /// When that turn had begun.
     admitted: EventTime,
@@ -23,11 +23,21 @@ impl<'a> VenueWait<'a> {
         let admission = before.iter().rfind(|step| step.how == TransitionCause::Admitted);
         Self { decline, admitted: admission.unwrap_or(decline).when }
     }
+
+    /// Whether the writer calls the visitor. Before 0.10.0, they asked for a turn themselves.
+    pub(super) fn is_kept_by_writer(&self) -> bool {
+        self.decline.how == TransitionCause::WaitStarted
+    }
 }
 
 impl LocalizedExplainer<'_> {
     /// Returns the wait for a venue in which a visitor is after `steps`, if any.
     pub(super) fn running_venue_wait<'a>(&self, steps: &'a [TicketTransition]) -> Option<VenueWait<'a>> {
+        if let Some(start) = steps.iter().rposition(|step| step.how == TransitionCause::WaitStarted) {
+            let is_running = steps.last().is_some_and(|step| self.history.waits_for_venue_after(step));
+            return is_running.then(|| VenueWait::new(&steps[start], &steps[..start]));
+        }
+
         let last_present = steps.iter().rposition(|step| step.became != TicketState::Away)?;
         let decline = &steps[last_present];
         let has_begun = steps.get(last_present + 1).is_some_and(|step| self.history.is_choice_to_wait(step));
@@ -100,6 +110,12 @@ impl LocalizedExplainer<'_> {
             });
         };
 
+        Some(self.explain_seats_freed(venue, from, until))
+    }
+
+    /// Explains whether seats became free at a venue between `from` and `until`.
+    pub(super) fn explain_seats_freed(&self, venue: &str, from: EventTime, until: EventTime) -> String {
+        let language = self.language;
         let series = self.seats_of_venue(venue, from, until);
         let venue = self.venue_name(venue);
         let off_sale_from = series.iter().rev().take_while(|seats| !seats.is_on_sale).last();
@@ -114,23 +130,20 @@ impl LocalizedExplainer<'_> {
 
         let Some((first, peak)) = increases(&series).next().zip(increases(&series).max_by_key(|it| it.all()))
         else {
-            return Some(join_sentences([
-                Some(say!(language, "why-none-came-back", venue = venue)),
-                off_sale,
-            ]));
+            return join_sentences([Some(say!(language, "why-none-came-back", venue = venue)), off_sale]);
         };
 
         let times = increases(&series).count();
         let time = self.format_time(first.when.at, until.at);
-        Some(join_sentences([
+        join_sentences([
             Some(say!(language, "why-came-back", venue = venue, times = times, time = time)),
             Some(say!(language, "why-came-back-peak", free = peak.all())),
             (peak.reserved > 0).then(|| say!(language, "why-came-back-reserved", reserved = peak.reserved)),
             off_sale,
-        ]))
+        ])
     }
 
-    fn explain_seats_at(&self, venue: &str, when: EventTime) -> String {
+    pub(super) fn explain_seats_at(&self, venue: &str, when: EventTime) -> String {
         let seats = self.seats_of_venue(venue, when, when).pop().unwrap_or_default();
 
         join_sentences([
@@ -152,7 +165,7 @@ impl LocalizedExplainer<'_> {
     }
 
     /// Falls back to the key for a venue that the opening does not have, which only a forged log can state.
-    fn venue_name(&self, key: &str) -> String {
+    pub(super) fn venue_name(&self, key: &str) -> String {
         self.history.halls.venue_name(self.history.venue_id(key)).unwrap_or(key).to_owned()
     }
 

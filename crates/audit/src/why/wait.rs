@@ -12,14 +12,18 @@ use crate::messages::say;
 /// Waits and delays shorter than this are not explained.
 const MIN_EXPLAINED_DELAY_MS: i64 = 1_000;
 
-/// Returns the ticket transitions during a visitor's last wait, which starts when they get their number or
-/// return after a missed admission.
+/// Returns the ticket transitions during a visitor's last wait, which starts when they get their number,
+/// return after a missed admission, or wait for a venue.
 fn last_wait_transitions(steps: &[TicketTransition]) -> &[TicketTransition] {
-    let admitted =
-        steps.iter().rposition(|step| step.how == TransitionCause::Admitted).map_or(0, |at| at + 1);
+    let admitted = steps.iter().rposition(TicketTransition::starts_turn).map_or(0, |at| at + 1);
     let steps = &steps[admitted..];
-    let begins =
-        |step: &TicketTransition| step.became == TicketState::Waiting || step.how == TransitionCause::Drawn;
+    let begins = |step: &TicketTransition| {
+        step.became == TicketState::Waiting
+            || matches!(
+                step.how,
+                TransitionCause::Drawn | TransitionCause::WaitStarted | TransitionCause::WaitResumed
+            )
+    };
     steps.iter().position(begins).map_or(&[], |at| &steps[at..])
 }
 
@@ -55,13 +59,19 @@ impl LocalizedExplainer<'_> {
         let (end, id) = ended.unwrap_or((self.history.last.0, "why-end-of-log"));
         let ending = say!(self.language, id, time = self.format_time(end.at, since.at));
 
+        // The close withdraws open calls in later records.
+        let is_in_time =
+            |step: &TicketTransition| step.when <= end || step.how == TransitionCause::WaitResumed;
         let while_queued =
-            &steps[..steps.partition_point(|step| step.when <= end && !step.became.is_final())];
+            &steps[..steps.partition_point(|step| is_in_time(step) && !step.became.is_final())];
         if let Some(venue_wait) = self.running_venue_wait(while_queued) {
             return Some(join_sentences([
                 Some(ending),
                 Some(self.explain_still_waiting(&venue_wait)),
-                self.explain_seats_meanwhile(&venue_wait, end),
+                match venue_wait.is_kept_by_writer() {
+                    true => self.summarize_open_wait(&self.history.visitors[wait[0].visitor as usize], end),
+                    false => self.explain_seats_meanwhile(&venue_wait, end),
+                },
             ]));
         }
 
@@ -115,7 +125,7 @@ impl LocalizedExplainer<'_> {
         let away = |by_choice: bool| {
             wait.iter().map(move |step| {
                 let is_away = step.became == TicketState::Away;
-                (step.when.at, is_away && self.history.is_choice_to_wait(step) == by_choice)
+                (step.when.at, is_away && self.history.waits_for_venue_after(step) == by_choice)
             })
         };
 

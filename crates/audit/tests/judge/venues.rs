@@ -1,5 +1,6 @@
 //! Tests of a sale at several venues, in which visitors state their venue and wait for it.
 
+mod calls;
 mod metadata;
 mod report;
 mod why;
@@ -146,7 +147,7 @@ impl ChainSale {
         self.sale.submit(Actor::Timer("go-away"), Command::GoAway { indexes });
     }
 
-    /// Appends the two records that the writer appends for a choice to wait.
+    /// Appends the two records that 0.9.0 wrote for a choice to wait.
     fn wait_for(&mut self, ticket: Ticket, venue: Option<&str>) {
         self.decline(ticket);
         self.state(venue);

@@ -1,7 +1,7 @@
-//! Counts, in memory, the fans who asked to wait for each venue.
+//! Counts, in memory, the fans who wait for each venue, and the seats that they want.
 
 use async_trait::async_trait;
-use usher_events::demand::{Fan, FanOutcome, FanStep, WaitingFans};
+use usher_events::demand::{Fan, FanOutcome, FanStep, Waiting, WaitingFans};
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::venues::name_key;
 use usher_log::Partition;
@@ -34,8 +34,11 @@ impl Bookings {
         }
 
         let before = self.brief.waiting_fans.remove(&fan.venue()).unwrap_or_default();
-        let after = before.saturating_add_signed(change);
-        if after > 0 {
+        let after = Waiting {
+            fans: before.fans.saturating_add_signed(change),
+            seats: before.seats.saturating_add_signed(change * i64::from(fan.seats_wanted())),
+        };
+        if after.fans > 0 {
             self.brief.waiting_fans.insert(fan.venue(), after);
         }
     }

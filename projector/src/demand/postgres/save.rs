@@ -21,6 +21,7 @@ const ADD_TO_VENUE: &str = "
         booked_there = demand_venues.booked_there + excluded.booked_there,
         booked_elsewhere = demand_venues.booked_elsewhere + excluded.booked_elsewhere,
         asked_to_wait = demand_venues.asked_to_wait + excluded.asked_to_wait,
+        extra_seats = demand_venues.extra_seats + excluded.extra_seats,
         queuing = demand_venues.queuing + excluded.queuing, left_queue = demand_venues.left_queue + excluded.left_queue";
 const REPLACE_FAN: &str = "
     (opening, ticket) DO UPDATE
@@ -93,6 +94,7 @@ struct VenueRow<'a> {
     booked_there: i64,
     booked_elsewhere: i64,
     asked_to_wait: i64,
+    extra_seats: i64,
     queuing: i64,
     left_queue: i64,
 }
@@ -112,6 +114,7 @@ impl<'a> VenueRow<'a> {
             booked_there: demand.fans(FanOutcome::BookedThere),
             booked_elsewhere: demand.fans(FanOutcome::BookedElsewhere),
             asked_to_wait: demand.fans(FanOutcome::AskedToWait),
+            extra_seats: demand.seats_wanted - demand.fans(FanOutcome::AskedToWait),
             queuing: demand.fans(FanOutcome::Queuing),
             left_queue: demand.fans(FanOutcome::Left),
         }

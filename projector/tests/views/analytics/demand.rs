@@ -3,26 +3,28 @@
 use rand::rngs::StdRng;
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
-use usher_events::demand::WaitingFans;
-use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingAdded, ShowingChanged};
-use usher_events::ids::{Actor, OpeningId, Ticket};
+use usher_events::demand::{Waiting, WaitingFans};
+use usher_events::event::{Event, HallChanged, HouseSeatsReleased, Party, ShowingAdded, ShowingChanged};
+use usher_events::ids::{Actor, Hash, OpeningId, Ticket};
 use usher_events::metadata::Metadata;
 use usher_events::plan::Showing;
 use usher_events::venues::showings_in;
 use usher_log::record::described::described_value;
 use usher_log::record::{StoredRecord, encode};
-use usher_opening::Command;
+use usher_opening::{Command, Joiner, Pseudonyms, ShowingPatch};
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::demand::{DemandReader, PostgresDemand};
 use usher_projector::store::{Checkpoint, Store};
 use usher_projector::validation::validate_records;
 use usher_testing::seed_count;
-use usher_testing::simulated_sale::{ScriptedSale, opening, rechain, staff};
+use usher_testing::simulated_sale::{ScriptedSale, evening_showing, opening, rechain, seats, shop, staff};
 
 use crate::analytics::numbers::{
     assert_export_matches_views, export_source, project_analytics, query_json_rows,
 };
 use crate::analytics::outcomes::{random_log, replace_analytics, run_documented_query};
+use crate::support::history::records;
+use crate::support::random_history::venue_waits::generate_waiting_history;
 use crate::support::servers::PostgresDatabase;
 
 fn state(stored: &mut StoredRecord, venue: &str) {
@@ -30,6 +32,7 @@ fn state(stored: &mut StoredRecord, venue: &str) {
     stored.record.value = described_value(stored.record.event().unwrap(), &stated).unwrap();
 }
 
+/// Appends the two records that 0.9.0 wrote for a choice to wait.
 fn wait_for(sale: &mut ScriptedSale, ticket: Ticket, venue: Option<&str>) {
     sale.submit(Actor::Visitor(ticket), Command::Decline { ticket });
     if let Some(venue) = venue {
@@ -71,6 +74,58 @@ fn sale_with_waiting_fans() -> Vec<StoredRecord> {
     sale.log
 }
 
+/// Joins as `person` with a new queue ticket. An earlier place of theirs moves to it.
+fn join_as(sale: &mut ScriptedSale, person: u8) -> Ticket {
+    let ticket = Ticket::from_secret(&[u8::try_from(sale.log.len()).unwrap(); 32]);
+    let pseudonyms = Some(Pseudonyms { subject: Some(Hash([person; 32])), source: None });
+    let joiner = Joiner { groups: Some(Vec::new()), pseudonyms };
+
+    sale.submit(Actor::Visitor(ticket), Command::Join { ticket, joiner });
+    ticket
+}
+
+/// Gangnam is sold out, and five fans wait for it. Two seats come back. The first fan declines, moves her place twice and
+/// then wants three seats. The second holds a seat, the third misses her call, the fourth stops waiting, and the fifth is
+/// being called.
+fn sale_with_calls() -> Vec<StoredRecord> {
+    let policy = json!({"capacity": 9, "only_while_seats_last": true, "join": "claim", "max_seats": 5});
+    let mut sale = ScriptedSale::new(policy);
+    let patch = ShowingPatch { venue: Some(Some("Gangnam".to_owned())), ..ShowingPatch::default() };
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
+    let wait = |sale: &mut ScriptedSale, ticket, seats| {
+        let party = Party { seats, wheelchair: false };
+        sale.submit(
+            Actor::Visitor(ticket),
+            Command::WaitForVenue { ticket, venue: "Gangnam".to_owned(), party },
+        );
+    };
+
+    sale.advance_to(1);
+    let fans @ [choosy, buyer, _, quitter, _] = [1, 2, 3, 4, 5].map(|person| join_as(&mut sale, person));
+    sale.advance_to(5);
+    let hold = sale.hold(Ticket::HOUSE, "A1 A2 A3 A4 A5");
+    let booking = sale.pay(hold, "p-1");
+    fans.into_iter().for_each(|fan| wait(&mut sale, fan, 1));
+    sale.submit(Actor::Visitor(quitter), Command::StopWaiting { ticket: quitter });
+
+    for seat in seats("A1 A2") {
+        sale.submit(shop(), Command::Cancel { booking, seat: Some(seat), as_visitor: false });
+    }
+    sale.advance_to(6);
+    sale.submit(Actor::Visitor(choosy), Command::Decline { ticket: choosy });
+    sale.advance_to(7);
+    sale.enter(buyer);
+    let hold = sale.hold(buyer, "A1");
+    sale.advance_to(8);
+    sale.pay(hold, "p-2");
+
+    join_as(&mut sale, 1);
+    let laptop = join_as(&mut sale, 1);
+    wait(&mut sale, laptop, 3);
+    sale.advance_to(320);
+    sale.log
+}
+
 /// Puts the record's showing `evening` in Gangnam, and its other showings in Jeju.
 fn name_venues(stored: &mut StoredRecord) {
     let mut event = (*stored.record.event().unwrap()).clone();
@@ -104,7 +159,9 @@ async fn waiting_fans_in_memory(log: &[StoredRecord], opening: &OpeningId) -> Op
 #[tokio::test]
 async fn waiting_fans_are_counted_by_venue_however_the_log_is_split_into_batches() {
     let log = sale_with_waiting_fans();
-    let expected = Some(WaitingFans::from([(None, 1), (Some("gangnam".to_owned()), 2)]));
+    let one_seat_each = |fans| Waiting { fans, seats: fans };
+    let expected =
+        Some(WaitingFans::from([(None, one_seat_each(1)), (Some("gangnam".to_owned()), one_seat_each(2))]));
     let database = PostgresDatabase::new().await;
     let in_postgres = PostgresDemand::new(database.pool.clone());
 
@@ -115,6 +172,49 @@ async fn waiting_fans_are_counted_by_venue_however_the_log_is_split_into_batches
         assert_eq!(in_postgres.waiting_fans(&opening(), 0).await.unwrap().value, expected);
         assert_export_matches_views(&database, export_source(&log).tables(), "").await;
     }
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn waits_calls_and_wanted_seats_are_the_same_everywhere_however_the_log_is_split_into_batches() {
+    let log = sale_with_calls();
+    let expected = Some(WaitingFans::from([(Some("gangnam".to_owned()), Waiting { fans: 2, seats: 4 })]));
+    let database = PostgresDatabase::new().await;
+    let in_postgres = PostgresDemand::new(database.pool.clone());
+
+    assert_eq!(waiting_fans_in_memory(&log, &opening()).await, expected);
+    for size in [1, 3, 4, 1_000] {
+        replace_analytics(&database, &log, size).await;
+        assert_eq!(in_postgres.waiting_fans(&opening(), 0).await.unwrap().value, expected);
+        assert_export_matches_views(&database, export_source(&log).tables(), &format!("batches of {size}"))
+            .await;
+    }
+
+    assert_eq!(
+        run_documented_query(&database, "-- What became of each venue's calls?", &["outcome", "calls"]).await,
+        json!([["declined", 1], ["held", 1], ["missed", 1], [null, 1]])
+    );
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn in_random_sales_with_calls_the_views_of_visitors_and_waits_equal_the_export() {
+    let database = PostgresDatabase::new().await;
+    let mut call_count = 0;
+    for seed in 0..seed_count(2, 40) {
+        let mut random = StdRng::seed_from_u64(seed);
+        let (history, _) = generate_waiting_history(&Vec::from_iter((0..200).map(|_| random.random())));
+        let log = records(&history);
+        replace_analytics(&database, &log, random.random_range(5..30)).await;
+
+        let source = export_source(&log);
+        let tables =
+            source.tables().filter(|it| it.name.starts_with("visitor") || it.name.starts_with("venue"));
+        let rows = assert_export_matches_views(&database, tables, &format!("seed {seed}")).await;
+        call_count += rows.iter().filter(|row| row.get("called_at").is_some()).count();
+    }
+
+    assert!(call_count > 0, "the random sales must have calls");
     database.remove().await;
 }
 

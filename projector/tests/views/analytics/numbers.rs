@@ -42,7 +42,7 @@ pub(crate) async fn project_analytics(database: &PostgresDatabase, log: &[Stored
     // Tests of migrations start from a schema without these.
     let views = view_names(database).await;
     let later: [(_, &dyn Store); 3] = [
-        ("venue_demand_v1", &PostgresDemand::new(pool())),
+        ("venue_waits_v1", &PostgresDemand::new(pool())),
         ("till_v2", &PostgresTill::new(pool())),
         ("till_by_key_v2", &PostgresDirectory::new(pool())),
     ];

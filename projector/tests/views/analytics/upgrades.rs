@@ -28,7 +28,7 @@ const VENUE_PAYMENTS_MIGRATION: i64 = 30;
 const PAYMENT_TIMES_MIGRATION: i64 = 34;
 const PAYMENT_METHODS_MIGRATION: i64 = 48;
 const EXCHANGES_MIGRATION: i64 = 51;
-const HALL_MIGRATIONS: [i64; 2] = [54, 55];
+const HALL_MIGRATIONS: [i64; 3] = [54, 55, 58];
 pub(crate) const LAST_MIGRATION_BEFORE_INDEXES: i64 = 42;
 
 /// Applies only the migrations that add the tables of venue payments, so that the current projections can write to a database with an older
@@ -39,7 +39,7 @@ pub(crate) async fn add_venue_payment_tables(database: &PostgresDatabase) {
     }
 }
 
-/// Like [`add_venue_payment_tables`], for what the projections store about halls.
+/// Like [`add_venue_payment_tables`], for what the projections store about halls and their seats.
 pub(crate) async fn add_hall_tables(database: &PostgresDatabase) {
     for version in HALL_MIGRATIONS {
         apply_early(database, version).await;

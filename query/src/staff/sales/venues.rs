@@ -55,10 +55,12 @@ struct VenueSales<'a> {
     /// Whether it has seats, and none is left that anybody may hold. Reserved wheelchair spaces may still be free.
     #[schema(required = false, example = false)]
     sold_out: bool,
-    /// How many fans asked to wait for this venue, and have neither held seats nor lost their place since. Their pages
-    /// may be closed by now. `null` while the count is unavailable.
+    /// How many fans wait for this venue, including those who are being called. `null` while the count is unavailable.
     #[schema(example = 96)]
     asked_to_wait: Option<u64>,
+    /// How many seats those fans want together. `null` while the count is unavailable.
+    #[schema(example = 214)]
+    seats_wanted: Option<u64>,
 }
 
 /// An opening's seats by venue.
@@ -107,7 +109,7 @@ async fn waiting_fans(
     state.poll_until_position("demand", partition, at_least, read).await.ok()?.value
 }
 
-/// Get the free, held and booked seats of each venue, and the fans who asked to wait for it, for staff.
+/// Get the free, held and booked seats of each venue, and the fans who wait for it, for staff.
 ///
 /// Cancelled showings, and those that name no venue, are left out. The data can be up to a second old, unless `after`
 /// requires newer data.
@@ -144,14 +146,18 @@ async fn venue_sales(
         venue.venue_name = availability.value.showings.names.venue(Some(venue.venue));
         let has_seats = venue.free + venue.held + venue.booked > 0;
         venue.sold_out = has_seats && !venue.ended && (venue.seats_left == 0 || unavailable.contains(key));
-        venue.asked_to_wait =
-            waiting.as_mut().map(|fans| fans.remove(&Some(key.clone())).unwrap_or_default());
+
+        let here = waiting.as_mut().map(|fans| fans.remove(&Some(key.clone())).unwrap_or_default());
+        venue.asked_to_wait = here.map(|it| it.fans);
+        venue.seats_wanted = here.map(|it| it.seats);
     }
 
     let is_whole_opening = reaches_all(&access, sales.showings.iter().map(|it| it.info.venue.as_deref()));
     private_json(&VenueSalesDocument {
         venues: venues.into_values().collect(),
-        others_asked_to_wait: waiting.filter(|_| is_whole_opening).map(|others| others.values().sum()),
+        others_asked_to_wait: waiting
+            .filter(|_| is_whole_opening)
+            .map(|others| others.values().map(|it| it.fans).sum()),
         as_of: sales.as_of.clone(),
     })
 }

@@ -32,6 +32,7 @@ pub(super) struct VenueBook {
     pub(super) asked_to_wait: usize,
     pub(super) queuing: usize,
     pub(super) left_queue: usize,
+    pub(super) seats_wanted: usize,
 }
 
 pub(super) type Books = BTreeMap<Option<String>, VenueBook>;
@@ -39,6 +40,7 @@ pub(super) type Books = BTreeMap<Option<String>, VenueBook>;
 struct Fan {
     visitor: Visitor,
     wants: usize,
+    party: usize,
     /// The query parameter with which her client names her venue. Empty if it states nothing.
     statement: String,
     /// The venue under which the books have her.
@@ -51,16 +53,19 @@ pub(super) struct NationalSale {
     pub(super) as_of: String,
     api: ApiClient,
     random: StdRng,
+    /// Whether fans may wait for a venue. The previous release cannot read such a log.
+    pub(super) has_waits: bool,
     waiting: Vec<Fan>,
 }
 
 impl NationalSale {
-    pub(super) async fn run(api: &ApiClient, seed: u64) -> Self {
+    pub(super) async fn run(api: &ApiClient, seed: u64, has_waits: bool) -> Self {
         let mut sale = Self {
             books: [(None, VenueBook::default())].into(),
             as_of: String::new(),
             api: api.clone(),
             random: StdRng::seed_from_u64(seed),
+            has_waits,
             waiting: Vec::new(),
         };
         sale.schedule().await;
@@ -69,8 +74,10 @@ impl NationalSale {
             let fan = sale.arrive().await;
             sale.take_turn(fan).await;
         }
-        sale.lose_a_waiting_fan().await;
-        sale.add_a_showing_for_a_waiting_fan().await;
+        if has_waits {
+            sale.lose_a_waiting_fan().await;
+            sale.add_a_showing_for_a_waiting_fan().await;
+        }
 
         sale
     }
@@ -126,7 +133,7 @@ impl NationalSale {
 
         let visitor = Visitor::new();
         self.send(Method::PUT, &format!("/tickets/{}", visitor.ticket), "", Some(json!({}))).await;
-        Fan { visitor, wants, statement, counted_at }
+        Fan { visitor, wants, party: self.random.random_range(1..=4), statement, counted_at }
     }
 
     async fn enter(&mut self, fan: &Fan) {
@@ -171,15 +178,26 @@ impl NationalSale {
     }
 
     async fn wait(&mut self, fan: Fan) {
-        let path = format!("/tickets/{}/admission?away=true&{}", fan.visitor.ticket, fan.statement);
+        let query = format!("away={}&seats={}&{}", self.has_waits, fan.party, fan.statement);
+        let path = format!("/tickets/{}/admission?{query}", fan.visitor.ticket);
         until("her turn", async || {
             self.api.command(Method::DELETE, &path, &fan.visitor.secret, None).await.status == 200
         })
         .await;
 
         let repeated = self.send(Method::DELETE, &path, &fan.visitor.secret, None).await;
-        assert_eq!(repeated["state"], "away");
-        self.book_of(fan.counted_at.clone()).asked_to_wait += 1;
+
+        // Without a known venue, she only gives up this turn.
+        if !self.has_waits || fan.counted_at.is_none() {
+            assert_eq!(repeated.get("waits_for"), None);
+            self.book_of(fan.counted_at).queuing += 1;
+            return;
+        }
+
+        assert_eq!(repeated["waits_for"]["seats"], fan.party);
+        let book = self.book_of(fan.counted_at.clone());
+        book.asked_to_wait += 1;
+        book.seats_wanted += fan.party;
         self.waiting.push(fan);
     }
 
@@ -203,10 +221,12 @@ impl NationalSale {
     }
 
     fn stop_waiting(&mut self) -> Fan {
-        let stated = self.waiting.iter().position(|fan| fan.counted_at.is_some());
-        let fan = self.waiting.remove(stated.expect("this seed must have fans who wait for a stated venue"));
+        assert!(!self.waiting.is_empty(), "this seed must have fans who wait");
+        let fan = self.waiting.remove(0);
 
-        self.book_of(fan.counted_at.clone()).asked_to_wait -= 1;
+        let book = self.book_of(fan.counted_at.clone());
+        book.asked_to_wait -= 1;
+        book.seats_wanted -= fan.party;
         fan
     }
 
@@ -230,7 +250,7 @@ impl NationalSale {
         self.buy(&fan, fan.wants, "extra").await;
     }
 
-    /// The queue tickets of the fans who still wait.
+    /// The queue tickets of the fans who still wait, or are being called.
     pub(super) fn waiting_tickets(&self) -> impl Iterator<Item = (String, Option<String>)> {
         self.waiting.iter().map(|fan| (fan.visitor.ticket.to_string(), fan.counted_at.clone()))
     }

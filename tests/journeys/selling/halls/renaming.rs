@@ -71,7 +71,7 @@ async fn wait_for_venue(api: &ApiClient) -> (Visitor, String) {
 
     let path = format!("/tickets/{}/admission?away=true&venue={VENUE}", fan.ticket);
     let waiting = succeed(api, Method::DELETE, &path, &fan.secret, Value::Null).await;
-    assert_eq!(waiting["state"], "away");
+    assert_eq!(waiting["waits_for"]["venue"], VENUE);
     (fan, waiting["as_of"].as_str().unwrap().to_owned())
 }
 

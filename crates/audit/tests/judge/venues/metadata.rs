@@ -24,7 +24,7 @@ const STEPS_PER_SALE: usize = 150;
 const VENUES: [Option<&str>; 4] = [Some("Gangnam"), Some("Hongdae"), Some("Jeju"), None];
 const PARTS: [&str; 5] = ["booked_there", "booked_elsewhere", "asked_to_wait", "queuing", "left_queue"];
 /// The only tables that may depend on metadata.
-const VENUE_TABLES: [&str; 2] = ["venue_demand_v1", "visitor_venues_v1"];
+const VENUE_TABLES: [&str; 3] = ["venue_demand_v1", "visitor_venues_v1", "venue_waits_v1"];
 
 struct RandomSale {
     chain: ChainSale,
@@ -155,6 +155,7 @@ fn other_tables(source: &TableSource) -> Vec<(&'static str, Vec<Row>)> {
 fn other_figures(log: &[StoredRecord]) -> Value {
     let mut json = report_json(log);
     json["venues"].take();
+    json["waits"].take();
     json["chain"].take();
     json
 }

@@ -19,9 +19,9 @@ pub(super) fn report_json(log: &[StoredRecord]) -> Value {
     })
 }
 
-/// Returns the text of each row of the table by venue, with `|` after each cell.
-fn venue_rows(page: &str) -> Vec<String> {
-    let table = page.split_once("class=\"venues\"").unwrap().1.split_once("</table>").unwrap().0;
+/// Returns the text of each row of the `nth` table by venue, with `|` after each cell.
+pub(super) fn venue_rows(page: &str, nth: usize) -> Vec<String> {
+    let table = page.split("class=\"venues\"").nth(nth + 1).unwrap().split_once("</table>").unwrap().0;
     let text = |row: &str| {
         let row = row.replace("</td>", "|").replace("</th>", "|");
         row.split('<').map(|part| part.split_once('>').map_or("", |(_, text)| text.trim_end())).collect()
@@ -45,15 +45,28 @@ fn the_first_page_says_how_many_venues_sold_out_and_how_many_visitors_still_wait
 #[test]
 fn the_table_by_venue_has_a_part_for_not_stated_and_then_the_most_awaited_venue() {
     assert_eq!(
-        venue_rows(&english_report(&sale_with_every_outcome().log())),
+        venue_rows(&english_report(&sale_with_every_outcome().log()), 0),
         [
-            "All||15|7|8|1|1|3|2|1|",
-            "Not stated||0|0|2|0|0|1|1|0|",
-            "Gangnam|11:00:02|5|5|6|1|1|2|1|1|",
-            "Hongdae||5|0|0|0|0|0|0|0|",
-            "Jeju||5|2|0|0|0|0|0|0|",
+            "All||15|7|8|1|1|3|2|1|3|",
+            "Not stated||0|0|2|0|0|1|1|0|1|",
+            "Gangnam|11:00:02|5|5|6|1|1|2|1|1|2|",
+            "Hongdae||5|0|0|0|0|0|0|0|0|",
+            "Jeju||5|2|0|0|0|0|0|0|0|",
         ]
     );
+}
+
+#[test]
+fn each_wait_of_an_old_log_counts_for_its_own_venue() {
+    let (mut chain, _) = ChainSale::with_gangnam_sold_out(json!({}));
+    let fan = chain.arrive_and_wait(Some("Gangnam"));
+    chain.add_showing("s4", "Jeju");
+    chain.come_back(fan, None);
+    chain.wait_for(fan, Some("Jeju"));
+
+    let page = english_report(&chain.log());
+    assert_eq!(venue_rows(&page, 1), ["All|2|0|1|0|0|0|1|", "Gangnam|1|0|1|0|0|0|0|", "Jeju|1|0|0|0|0|0|1|"]);
+    assert_contains_all(&page, &["Waits from before usher 0.10: 2.", "page watched the venue"]);
 }
 
 #[test]

@@ -16,7 +16,7 @@ const GANGNAM: Option<&str> = Some("Gangnam");
 
 /// Asserts that the English explanation has `sentences` in this order, and nothing that starts with `!`.
 #[track_caller]
-fn assert_story(chain: &ChainSale, ticket: Ticket, sentences: &[&str]) {
+pub(super) fn assert_story(chain: &ChainSale, ticket: Ticket, sentences: &[&str]) {
     let [story, _] = explain_ticket(&chain.log(), &ticket);
     let mut rest = story.as_str();
 
