@@ -1,5 +1,5 @@
 // @ts-check
-// The venues that fans asked to wait for, so that staff can tell where to add a showing.
+// The venues that fans wait for and the seats that they want, so that staff can tell where to add a showing.
 
 import { shownVenue } from "../../shared/showing-name.js";
 import { number } from "../localization/localization.js";
@@ -9,6 +9,10 @@ import { venueUrls } from "./venue-link.js";
 import { VenueSalesFeed, lacksWaitingFans } from "./venue-sales-feed.js";
 
 /** @import { Schemas, Shell } from "../shell/shell.js" */
+
+/** An instance of 0.9.0 sends no `seats_wanted`, and its fans wait for one seat each.
+ * @param {Schemas["VenueSales"]} sales */
+const seatsWanted = (sales) => sales.seats_wanted ?? sales.asked_to_wait ?? 0;
 
 /** @param {Shell} shell @param {Schemas["VenueSales"][]} venues */
 function waitingTable(shell, venues) {
@@ -23,7 +27,8 @@ function waitingTable(shell, venues) {
 
   const rows = venues.map((sales) => [
     html("th", { scope: "row" }, shownVenue(sales)),
-    html("td", { class: "n" }, html("b", {}, number(sales.asked_to_wait ?? 0))),
+    html("td", { class: "n" }, number(sales.asked_to_wait ?? 0)),
+    html("td", { class: "n" }, html("b", {}, number(seatsWanted(sales)))),
     html(
       "td",
       { class: "n" },
@@ -33,14 +38,16 @@ function waitingTable(shell, venues) {
   ]);
   const headers = [
     messages.venue,
-    ...[messages.askedToWait, messages.seatsLeft].map((name) => html("th", { scope: "col", class: "n" }, name)),
+    ...[messages.askedToWait, messages.seatsWanted, messages.seatsLeft].map((name) =>
+      html("th", { scope: "col", class: "n" }, name),
+    ),
     ...(mayAdd ? [html("th", { scope: "col" }, html("span", { class: "unseen" }, messages.addShowing))] : []),
   ];
   return table(messages.waitingTitle, headers, rows);
 }
 
-/** The venues with the most waiting fans come first. A device at a venue lists only that one. There is no content while
- * nobody waits.
+/** The venues where the most seats are wanted come first. A device at a venue lists only that one. There is no
+ * content while nobody waits.
  * @param {Shell} shell @param {Schemas["VenueSalesDocument"] | null} sales */
 export function waitingFans(shell, sales) {
   if (lacksWaitingFans(sales)) return html("p", { class: "soft" }, messages.waitingUnavailable);
@@ -51,7 +58,7 @@ export function waitingFans(shell, sales) {
   const venues = here.filter((venue) => venue.asked_to_wait);
   if (venues.length === 0 && others === 0) return null;
 
-  venues.sort((a, b) => (b.asked_to_wait ?? 0) - (a.asked_to_wait ?? 0));
+  venues.sort((a, b) => seatsWanted(b) - seatsWanted(a));
   return [
     html("h3", {}, messages.waitingTitle, html("small", {}, ` ${messages.waitingHint}`)),
     venues.length > 0 && waitingTable(shell, venues),

@@ -17,11 +17,25 @@ import { admittedFan, nationalSale, showingAt } from "../visitors/national-sale.
 
 const { service, browser } = await startBrowserAndService();
 
-async function waitFor(opening, venue) {
+async function waitFor(opening, venue, seats = 1) {
   const fan = await admittedFan(service, opening);
-  const path = `tickets/${fan.ticket}/admission?away=true${venue ? `&venue=${venue}` : ""}`;
-  assert.equal((await fan.send("DELETE", path)).state, "away");
+  const path = `tickets/${fan.ticket}/admission?away=true&venue=${venue}&seats=${seats}`;
+  assert.equal((await fan.send("DELETE", path)).waits_for.seats, seats);
   return fan;
+}
+
+/** Two fans want five seats at Riverside, three want one each in Jeju, and one waits for a venue that has closed. */
+async function saleWithWaitingFans(moreVenues = []) {
+  const { opening } = await nationalSale(service, { capacity: 5 });
+  for (const [index, venue] of ["Pier", ...moreVenues].entries()) {
+    const { showing, ...details } = showingAt(`more-${index}`, venue, 48);
+    await service.operate("PUT", `${opening}/showings/${showing}`, details);
+  }
+
+  for (const venue of ["Jeju", "Jeju", "Jeju", "Pier", "Riverside"]) await waitFor(opening, venue);
+  await waitFor(opening, "Riverside", 4);
+  await service.operate("PATCH", `${opening}/showings/more-0`, { cancelled: true });
+  return opening;
 }
 
 const rowsOf = (page) =>
@@ -29,13 +43,8 @@ const rowsOf = (page) =>
     .locator("#waiting-fans tbody tr")
     .evaluateAll((rows) => rows.map((row) => [...row.cells].map((it) => it.textContent)));
 
-test("among many venues, those with the most waiting fans come first, and lead to the form for a showing", async () => {
-  const { opening } = await nationalSale(service, { capacity: 5 });
-  for (const [index, venue] of ["Harbour", "Hilltop"].entries()) {
-    const { showing, ...details } = showingAt(`more-${index}`, venue, 48);
-    await service.operate("PUT", `${opening}/showings/${showing}`, details);
-  }
-  for (const venue of ["Jeju", "Riverside", "Riverside", null]) await waitFor(opening, venue);
+test("among many venues, those where most seats are wanted come first, and lead to the form for a showing", async () => {
+  const opening = await saleWithWaitingFans(["Harbour", "Hilltop"]);
 
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { opening });
@@ -44,8 +53,8 @@ test("among many venues, those with the most waiting fans come first, and lead t
   await waitForText(page, ".venue-summary", "Sold out: 1 of 7 venues");
 
   const [first, second] = await rowsOf(page);
-  assert.deepEqual(first, ["Riverside", "2", "Sold out", "Add a showing"]);
-  assert.deepEqual(second.slice(0, 2), ["Jeju", "1"]);
+  assert.deepEqual(first, ["Riverside", "2", "5", "Sold out", "Add a showing"]);
+  assert.deepEqual(second.slice(0, 3), ["Jeju", "3", "3"]);
   await assertAccessibleFullPage(page, "waiting-fans");
   await assertAccessibleFullPage(page, "waiting-fans-phone", PHONE.viewport);
 
@@ -63,7 +72,7 @@ test("among a few venues, the list follows the fans, and a key that cannot add a
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { opening }, await createApiKey(service, "analyst", "reader"));
   await waitForText(page, "#waiting-fans", "Riverside");
-  assert.deepEqual(await rowsOf(page), [["Riverside", "1", "Sold out"]]);
+  assert.deepEqual(await rowsOf(page), [["Riverside", "1", "1", "Sold out"]]);
 
   await fan.send("DELETE", `tickets/${fan.ticket}`);
   await page.waitForSelector("#waiting-fans tr", { state: "detached" });
@@ -71,15 +80,14 @@ test("among a few venues, the list follows the fans, and a key that cannot add a
 });
 
 test("a venue's manager sees the fans who wait for her venue, and no others", async () => {
-  const { opening } = await nationalSale(service, { capacity: 5 });
-  for (const venue of ["Jeju", "Riverside", "Riverside", null]) await waitFor(opening, venue);
+  const opening = await saleWithWaitingFans();
 
   const context = await newContext(browser, DESKTOP);
   const key = await createApiKey(service, "riverside-manager", "operator", ["@Riverside"]);
   const page = await openConsole(context, service, { opening }, key);
 
   await waitForText(page, "#waiting-fans", /Riverside\s*2/);
-  assert.deepEqual(await rowsOf(page), [["Riverside", "2", "Sold out"]]);
+  assert.deepEqual(await rowsOf(page), [["Riverside", "2", "5", "Sold out"]]);
   assert.doesNotMatch(await page.innerText("#waiting-fans"), /no longer listed/);
   await closeContexts(context);
 });

@@ -105,8 +105,9 @@ export const en = {
   seatsLeft: "Seats left",
 
   waitingTitle: "Fans who asked to wait",
-  waitingHint: "They still have their place. Some may have closed the page.",
+  waitingHint: "They are called in order when their venue has seats for them.",
   askedToWait: "Fans",
+  seatsWanted: "Seats wanted",
   addShowing: "Add a showing",
   /** @param {string} count */
   othersWaiting: (count) => `For a venue that is not stated or no longer listed: ${count}`,

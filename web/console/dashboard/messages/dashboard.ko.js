@@ -90,8 +90,9 @@ export const ko = {
   seatsLeft: "잔여 좌석",
 
   waitingTitle: "극장별 대기 신청",
-  waitingHint: "순번은 유지되지만, 페이지를 닫은 관객도 있을 수 있습니다.",
-  askedToWait: "인원",
+  waitingHint: "극장에 좌석이 나오면 순번대로 호출됩니다.",
+  askedToWait: "신청자",
+  seatsWanted: "희망 좌석",
   addShowing: "회차 추가",
   othersWaiting: (count) => `극장을 밝히지 않았거나 목록에 없는 극장: ${count}명`,
   waitingUnavailable: "지금은 대기 신청 인원을 불러올 수 없습니다.",
