@@ -50,7 +50,7 @@ impl Opening {
     pub(crate) fn update_halls(&mut self, event: &Event, changes: &SeatChanges) {
         self.calendar.apply(event, &self.inventory);
 
-        let mut changed = Vec::from_iter(changes.net_freed.iter().map(|(at, _)| *at));
+        let mut changed = Vec::from_iter(changes.changed.iter().map(|showing| showing.at));
         if let Some(facts) = event.hall_facts() {
             for (hall, repaired) in self.stated.apply(facts, self.inventory.halls()) {
                 for at in self.calendar.showings_in(&hall) {

@@ -59,11 +59,20 @@ pub(crate) struct Inventory {
 /// What the current event has done to the seats.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct SeatChanges {
-    /// The showings whose seats changed, each with the change in its number of free seats.
-    pub(crate) net_freed: Vec<(ShowingIndex, isize)>,
+    /// The showings whose seats changed.
+    pub(crate) changed: Vec<ChangedShowing>,
     /// The showings that offer something new without freeing a seat: they were added, reinstated or moved, or their
     /// house seats were released.
     pub(crate) renewed: Vec<ShowingIndex>,
+}
+
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct ChangedShowing {
+    pub(crate) at: ShowingIndex,
+    /// How many seats became free.
+    pub(crate) freed: usize,
+    /// How many seats stopped being free.
+    pub(crate) taken: usize,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -319,16 +328,20 @@ impl Inventory {
     ) {
         let ShowingSeats { showing, states, vacancy, .. } = &mut self.showings[at.position()];
         let Some(hall) = self.halls.get(&showing.plan) else { return };
-        let mut net_freed = 0;
+        let mut change = ChangedShowing { at, freed: 0, taken: 0 };
         for seat in seats {
             let before = std::mem::replace(&mut states[seat.position()], state);
-            net_freed += isize::from(state == SeatState::Free) - isize::from(before == SeatState::Free);
+            change.freed += usize::from(state == SeatState::Free && before != SeatState::Free);
+            change.taken += usize::from(state != SeatState::Free && before == SeatState::Free);
             self.freed.set_free((at, Some(*seat)), state == SeatState::Free);
             self.block_reasons.remove(&(at, *seat));
         }
-        match self.changes.net_freed.iter_mut().find(|(showing, _)| *showing == at) {
-            Some((_, total)) => *total += net_freed,
-            None => self.changes.net_freed.push((at, net_freed)),
+        match self.changes.changed.iter_mut().find(|earlier| earlier.at == at) {
+            Some(earlier) => {
+                earlier.freed += change.freed;
+                earlier.taken += change.taken;
+            }
+            None => self.changes.changed.push(change),
         }
         Vacancy::set_free(vacancy, &hall.floor, seats, state == SeatState::Free);
         self.update_availability(at, policy);

@@ -44,6 +44,7 @@ mod timers;
 mod unpriced_seats;
 mod venue_keys;
 mod venue_payments;
+mod venue_waits;
 mod visits;
 mod wide_sale;
 
@@ -256,7 +257,9 @@ fn default_actor(command: &Command) -> Actor {
     match command {
         Command::Join { ticket, .. }
         | Command::JoinWaitlist { ticket }
-        | Command::Decline { ticket, .. }
+        | Command::Decline { ticket }
+        | Command::WaitForVenue { ticket, .. }
+        | Command::StopWaiting { ticket }
         | Command::Leave { ticket }
         | Command::Enter { ticket }
         | Command::LeaveWindow { ticket }

@@ -108,7 +108,7 @@ impl Opening {
             (TimerKind::ServiceSeats, self.stated.next_step().map(|_| Timestamp::default())),
             (TimerKind::WithholdSeats, self.returns.has_pending().then(Timestamp::default)),
             (TimerKind::ReportCalls, self.calls.unreported().front().map(|_| Timestamp::default())),
-            (TimerKind::WithdrawCalls, self.next_withdrawal(now).map(|(time, _)| time)),
+            (TimerKind::WithdrawCalls, self.next_withdrawal_at(now)),
             (TimerKind::StartPhase, self.next_phase_at()),
             (TimerKind::CloseLobby, self.lifecycle.lobby_closes_at().filter(|_| self.exists())),
             (TimerKind::HoldDraw, self.draw.due_at(&self.lifecycle)),

@@ -74,7 +74,8 @@ fn numbers_of_visitors_who_left_are_not_reused() {
 fn joining_again_changes_nothing_and_returns_the_tickets_state() {
     let inside = given(ann_inside());
     inside.when(join_command(ANN)).then_repeated();
-    let ticket = CommandResult::Ticket { ticket: ANN, state: TicketState::Inside, number: Some(1) };
+    let ticket =
+        CommandResult::Ticket { ticket: ANN, state: TicketState::Inside, number: Some(1), waits_for: None };
     assert_eq!(inside.command_result(&join_command(ANN)), ticket);
 }
 

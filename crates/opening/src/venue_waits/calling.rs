@@ -13,7 +13,7 @@ use super::calls::Call;
 use super::queues::Terms;
 use crate::choosing::SeatDemand;
 use crate::indexes::{SeatIndex, ShowingIndex};
-use crate::inventory::SeatChanges;
+use crate::inventory::{ChangedShowing, SeatChanges};
 use crate::{ApplyError, Decision, MAX_MEMBERS, Opening, Refusal};
 
 impl Opening {
@@ -129,16 +129,22 @@ impl Opening {
         })
     }
 
-    /// When calls must next be withdrawn, and in which showing.
-    pub(crate) fn next_withdrawal(&self, now: Timestamp) -> Option<(Timestamp, ShowingIndex)> {
-        self.calls
-            .withdrawal_times()
-            .find(|(time, at)| *time > now || self.broken_calls(*at, now).next().is_some())
+    /// The first showing that must withdraw calls at `now`.
+    fn withdrawing_showing(&self, now: Timestamp) -> Option<ShowingIndex> {
+        let due = self.calls.withdrawal_times().take_while(|(time, _)| *time <= now);
+        due.map(|(_, at)| at).filter(|at| self.broken_calls(*at, now).next().is_some()).min()
+    }
+
+    pub(crate) fn next_withdrawal_at(&self, now: Timestamp) -> Option<Timestamp> {
+        let is_pending = |(time, at): &(Timestamp, ShowingIndex)| {
+            *time > now || self.broken_calls(*at, now).next().is_some()
+        };
+        self.calls.withdrawal_times().find(is_pending).map(|(time, _)| time)
     }
 
     /// Withdraws the calls that one showing cannot keep, so that nobody answers a call in vain.
     pub(crate) fn withdraw_calls(&self, now: Timestamp) -> Result<Decision, Refusal> {
-        let (_, at) = self.next_withdrawal(now).filter(|(time, _)| *time <= now).ok_or(Refusal::NotDue)?;
+        let at = self.withdrawing_showing(now).ok_or(Refusal::NotDue)?;
         let numbers = self.broken_calls(at, now).take(MAX_MEMBERS);
         let calls = numbers.filter_map(|number| self.ended_call(number, CallOutcome::Withdrawn)).collect();
 
@@ -221,11 +227,11 @@ impl Opening {
         let now = event.at();
         let is_paused = self.state() == OpeningState::Paused;
 
-        for &(at, net_freed) in &changes.net_freed {
+        for &ChangedShowing { at, freed, taken } in &changes.changed {
             // Seats that are about to be withheld count from their release.
-            if usize::try_from(net_freed).is_ok_and(|freed| freed > self.returns.pending_count(at)) {
+            if freed > taken + self.returns.pending_count(at) {
                 self.calls.record_gain(at, now, is_paused);
-            } else if net_freed > 0 || self.calls.is_calling(at) || self.inventory.set_aside(at).seats() > 0 {
+            } else if freed > 0 || self.calls.is_calling(at) || self.inventory.set_aside(at).seats() > 0 {
                 self.calls.review(at);
             }
         }

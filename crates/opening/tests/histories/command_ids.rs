@@ -10,6 +10,8 @@ pub(crate) fn is_state_setting(command: &Command) -> bool {
         command,
         Command::JoinWaitlist { .. }
             | Command::Decline { .. }
+            | Command::WaitForVenue { .. }
+            | Command::StopWaiting { .. }
             | Command::RemoveSource { .. }
             | Command::RuleSource { .. }
     )
@@ -35,6 +37,10 @@ pub(crate) fn reserves_its_id(event: &Event) -> bool {
             | VisitsEnded(_)
             | VisitorWaitlisted(_)
             | VisitorsRequeued(_)
+            | VenueWaitStarted(_)
+            | VenueWaitStopped(_)
+            | VisitorsCalled(_)
+            | CallsEnded(_)
             | TicketsRemoved(_)
             | SourceRuled(_)
             | HoldReleased(_)

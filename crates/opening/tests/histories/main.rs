@@ -177,6 +177,10 @@ fn nobody_loses_a_turn_and_no_free_seat_goes_unoffered() {
         count_event_kinds(&simulation, &mut counts);
     }
     for kind in [
+        "VenueWaitStarted",
+        "VenueWaitStopped",
+        "VisitorsCalled",
+        "CallsEnded",
         "VisitorsRequeued by the visitor",
         "VisitorsRequeued to the waitlist",
         "VisitorsRequeued without a skip",

@@ -294,7 +294,12 @@ impl Simulation {
             let digest = command.digest(&opening_id());
             let at_once = matches!(
                 command,
-                Command::WithholdSeats { .. } | Command::ServiceSeats { .. } | Command::Requeue
+                Command::WithholdSeats { .. }
+                    | Command::ServiceSeats { .. }
+                    | Command::Requeue
+                    | Command::CallVisitors
+                    | Command::WithdrawCalls
+                    | Command::ReportCalls
             )
             .then_some(self.now);
             let due =
@@ -475,7 +480,9 @@ fn sending_actor(actor: &Actor, command: &Command) -> Actor {
     match command {
         Command::Join { ticket, .. }
         | Command::JoinWaitlist { ticket }
-        | Command::Decline { ticket, .. }
+        | Command::Decline { ticket }
+        | Command::WaitForVenue { ticket, .. }
+        | Command::StopWaiting { ticket }
         | Command::Leave { ticket }
         | Command::Enter { ticket }
         | Command::LeaveWindow { ticket } => Actor::Visitor(*ticket),

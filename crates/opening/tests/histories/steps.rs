@@ -158,7 +158,10 @@ pub(crate) fn holding_actor(ticket: Ticket) -> Actor {
 /// API, not the aggregate, keeps others from sending them.
 pub(crate) fn audited_actor(request: &Request) -> String {
     use Command::*;
-    let is_queueing = matches!(request.command, Join { .. } | JoinWaitlist { .. });
+    let is_queueing = matches!(
+        request.command,
+        Join { .. } | JoinWaitlist { .. } | WaitForVenue { .. } | StopWaiting { .. }
+    );
     let is_visiting =
         matches!(request.command, Enter { .. } | Decline { .. } | Leave { .. } | LeaveWindow { .. });
     let is_holding = matches!(

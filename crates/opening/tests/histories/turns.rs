@@ -6,7 +6,7 @@ mod invariants;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
-use usher_events::event::TicketState;
+use usher_events::event::{self, TicketState};
 use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, SeatId, ShowingId, Source, Ticket};
 use usher_events::plan::SeatKind;
 use usher_events::policy::{Join, Phase, Policy};
@@ -21,6 +21,7 @@ const ROUNDS_PER_SALE: usize = 60;
 /// The longest time between simulation rounds. It is shorter than any time limit, so that every visitor can act at each
 /// stage of a turn.
 const MAX_ROUND_MS: i64 = 4_000;
+const VENUES: [&str; 2] = ["North", "South"];
 const SEAT_NAMES: [&str; 5] = ["A0", "A1", "A2", "A3", "A4"];
 
 struct Party {
@@ -37,16 +38,22 @@ struct Sale {
     simulation: Simulation,
     invariants: TurnInvariants,
     showings: Vec<ShowingId>,
+    /// Whether visitors can wait for a venue.
+    has_venues: bool,
     bookings: Vec<BookingId>,
 }
 
 /// Simulates one sale. Returns an error that describes the first violated invariant.
 pub(crate) fn simulate_sale(seed: u64) -> Result<Simulation, String> {
     let mut random = StdRng::seed_from_u64(seed);
-    let schedule = scarce_schedule(&mut random);
+    let mut schedule = scarce_schedule(&mut random);
+    let has_venues = seed % 3 == 2;
+    for (showing, venue) in schedule.showings.iter_mut().zip(VENUES).filter(|_| has_venues) {
+        showing.venue = Some(venue.to_owned());
+    }
     let showings = schedule.showings.iter().map(|showing| showing.showing.clone()).collect();
     let (simulation, invariants) = (Simulation::new(), TurnInvariants::default());
-    let mut sale = Sale { random, simulation, invariants, showings, bookings: Vec::new() };
+    let mut sale = Sale { random, simulation, invariants, showings, has_venues, bookings: Vec::new() };
     sale.step(&step_by_operator(Command::Schedule(Box::new(schedule))))?;
     let mut parties = Vec::new();
     for round in 0..ROUNDS_PER_SALE {
@@ -146,8 +153,12 @@ impl Sale {
         let (ticket, visitor) = (party.ticket, Actor::Visitor(party.ticket));
         let indexes = Vec::from_iter(self.simulation.opening.queue().index_of(&ticket));
         let (state, roll) = (self.state(&ticket), self.random.random_range(0..100));
-        let is_sold_out = self.invariants.is_sold_out(self.simulation.now);
+        let is_called = self.simulation.opening.open_call(&ticket).is_some();
+        let is_sold_out = self.invariants.is_sold_out(self.simulation.now) && !is_called;
         match state {
+            Some(TicketState::Waiting) if self.simulation.opening.waits_for(&ticket).is_some() => {
+                if roll < 3 { self.send(visitor, Command::StopWaiting { ticket }) } else { Ok(()) }
+            }
             Some(TicketState::Waiting) if roll < 10 => self.send(visitor, Command::JoinWaitlist { ticket }),
             Some(TicketState::Waiting) if !party.is_attentive && roll < 40 => {
                 self.step(&Step::PresenceChange(Command::GoAway { indexes }))
@@ -197,10 +208,24 @@ impl Sale {
                 let leaves = self.invariants.is_sold_out(self.simulation.now) && self.random.random();
                 let no_seats =
                     if leaves { Command::LeaveWindow { ticket } } else { Command::Decline { ticket } };
+                let no_seats = self.wait_for_venue(party).unwrap_or(no_seats);
                 self.send(visitor, command.unwrap_or(no_seats))
             }
             _ => Ok(()),
         }
+    }
+
+    /// The command with which `party` waits for a venue, if it does. A called party declines by repeating it.
+    fn wait_for_venue(&mut self, party: &Party) -> Option<Command> {
+        let is_called = self.simulation.opening.open_call(&party.ticket).is_some();
+        if !self.has_venues || !is_called && self.random.random_bool(0.3) {
+            return None;
+        }
+        Some(Command::WaitForVenue {
+            ticket: party.ticket,
+            venue: VENUES[usize::from(party.ticket.0[0]) % self.showings.len()].to_owned(),
+            party: event::Party { seats: party.size.min(2) as u32, wheelchair: party.needs_wheelchair_space },
+        })
     }
 
     /// A hold of adjacent seats that suit the party, if the opening would accept one.

@@ -46,6 +46,9 @@ impl Deadlines {
             Event::VisitorsAdmitted(event) => {
                 self.admission_deadlines.extend(event.admitted.iter().map(|it| (it.ticket, event.enter_by)));
             }
+            Event::VisitorsCalled(event) => {
+                self.admission_deadlines.extend(event.called.iter().map(|it| (it.ticket, event.enter_by)));
+            }
             Event::TicketMoved(event) => {
                 let deadline = self.admission_deadlines.remove(&event.from);
                 self.admission_deadlines.extend(deadline.map(|at| (event.to, at)));

@@ -3,17 +3,18 @@
 //! 1. A visitor who stays present, answers every admission and is not removed never loses their place without having
 //!    been offered seats that they can use.
 //! 2. If a slot is free, the rate allows it, and a seat is free that no admitted visitor is waiting for, the next
-//!    visitor who might use it is admitted.
+//!    visitor who might use it is admitted. That leaves out visitors who wait for a venue, and the seats of their calls.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use usher_events::event::{Event, HouseSeatsReleased, TicketState};
+use usher_events::event::{Called, Event, HouseSeatsReleased, TicketState};
 use usher_events::ids::{HoldId, SeatId, ShowingId, Ticket};
 use usher_events::ledger::{self, Cause};
 use usher_events::plan::SeatKind;
 use usher_events::policy::Policy;
 use usher_events::states::{OpeningState, SeatState};
 use usher_events::time::Timestamp;
+use usher_opening::presence::TicketSnapshot;
 use usher_testing::rule;
 
 use crate::simulation::Simulation;
@@ -33,8 +34,12 @@ pub(super) struct TurnInvariants {
     released_house_seats: BTreeSet<(ShowingId, SeatId)>,
     live_holds: BTreeSet<HoldId>,
     next_admission_at: Timestamp,
+    /// The showing and the seat count of each open call, by number.
+    calls: BTreeMap<u32, (ShowingId, usize)>,
     /// The visitors whom invariant 1 covers and who have held no seats yet, and whether each has joined the waitlist.
     protected: BTreeMap<Ticket, bool>,
+    /// The visitors who wait for a venue. They count as away for `max_per_source`, so a newcomer may take their place.
+    waiting_for_venue: BTreeSet<Ticket>,
     /// The visitors who saw that no seats were left, and so do nothing more until their turn ends.
     given_up: BTreeSet<Ticket>,
     /// For each requeued visitor, the seats that they did not take and that have stayed on offer since.
@@ -56,7 +61,18 @@ impl TurnInvariants {
 
     /// Whether no seat is left that anybody may hold.
     pub(super) fn is_sold_out(&self, now: Timestamp) -> bool {
-        self.offers(now).iter().all(|(_, is_for_anybody)| !is_for_anybody)
+        self.spare_count(self.offers(now).iter().filter(|(_, is_for_anybody)| *is_for_anybody)) == 0
+    }
+
+    /// How many of `offers` are not set aside.
+    fn spare_count<'a>(&self, offers: impl Iterator<Item = &'a Offer>) -> usize {
+        let mut counts = BTreeMap::<_, usize>::new();
+        offers.for_each(|((showing, _), _)| *counts.entry(showing).or_default() += 1);
+        counts.into_iter().map(|(showing, count)| count.saturating_sub(self.set_aside(showing))).sum()
+    }
+
+    fn set_aside(&self, showing: &ShowingId) -> usize {
+        self.calls.values().filter(|(of, _)| of == showing).map(|(_, seats)| seats).sum()
     }
 
     fn offers(&self, now: Timestamp) -> BTreeSet<Offer> {
@@ -98,14 +114,28 @@ impl TurnInvariants {
     }
 
     fn check_seats_are_offered(&self, simulation: &Simulation) -> Result<(), String> {
-        let (queue, offers) = (simulation.opening.queue(), self.offers(simulation.now));
+        let queue = simulation.opening.queue();
+        let mut offers = self.offers(simulation.now);
+        let spare = self.spare_count(offers.iter());
+        let all = offers.clone();
+        offers.retain(|((showing, _), _)| {
+            self.spare_count(all.iter().filter(|((of, _), _)| of == showing)) > 0
+        });
+
         let occupied = queue.count(TicketState::Admitted) + queue.count(TicketState::Inside);
+        let is_called_in = |status: &TicketSnapshot| {
+            status.state == TicketState::Admitted && self.calls.contains_key(&status.number)
+        };
+        let taking_room = occupied as usize - queue.all_statuses().filter(is_called_in).count();
         let can_admit = simulation.opening.state() == OpeningState::Open
-            && occupied < self.policy.capacity
+            && taking_room < self.policy.capacity as usize
             && self.next_admission_at <= simulation.now
-            && offers.len() > occupied as usize - self.live_holds.len();
-        for waiting in queue.all_statuses().filter(|status| can_admit && status.state == TicketState::Waiting)
-        {
+            && spare > occupied as usize - self.live_holds.len() - self.calls.len();
+
+        let is_present = |status: &TicketSnapshot| {
+            status.state == TicketState::Waiting && simulation.opening.waits_for(&status.ticket).is_none()
+        };
+        for waiting in queue.all_statuses().filter(|status| can_admit && is_present(status)) {
             let has_seen_all = self.passed_up.get(&waiting.ticket).is_some_and(|seen| offers.is_subset(seen));
             rule!(has_seen_all, "number {} must be admitted for the free seats {offers:?}", waiting.number);
         }
@@ -138,6 +168,31 @@ impl TurnInvariants {
                 self.given_up.retain(|ticket| !event.tickets().any(|requeued| requeued == ticket));
                 for ticket in &event.waitlisted {
                     self.protected.entry(*ticket).and_modify(|it| *it = true);
+                }
+            }
+            Event::VenueWaitStarted(event) => {
+                self.protected.entry(event.ticket).and_modify(|is_on_waitlist| *is_on_waitlist = false);
+                self.passed_up.remove(&event.ticket);
+                self.given_up.remove(&event.ticket);
+                self.waiting_for_venue.insert(event.ticket);
+            }
+            Event::VenueWaitStopped(event) => drop(self.waiting_for_venue.remove(&event.ticket)),
+            Event::TicketsAbandoned(event) => {
+                let is_displaced = |ticket: &Ticket| {
+                    event.tickets.contains(ticket) && self.waiting_for_venue.contains(ticket)
+                };
+                self.protected.retain(|ticket, _| !is_displaced(ticket));
+            }
+            Event::VisitorsCalled(event) => {
+                let call = |it: &Called| (it.number, (event.showing.clone(), it.party.seats as usize));
+                self.calls.extend(event.called.iter().map(call));
+            }
+            Event::CallsEnded(event) => {
+                for call in &event.calls {
+                    self.calls.remove(&call.number);
+                    self.passed_up
+                        .values_mut()
+                        .for_each(|seen| seen.retain(|((of, _), _)| *of != call.showing));
                 }
             }
             Event::HouseSeatsReleased(HouseSeatsReleased { showing, .. }) => {
