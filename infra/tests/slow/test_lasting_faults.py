@@ -167,9 +167,7 @@ def test_refusals_raise_the_log_endangered_alert_only_if_the_topic_may_delete_re
         "refusals",
     )
     assert not signals.is_alerting("LogEndangered") and not signals.is_alerting("Errors")
-    kafka.call(
-        "kafka", "ConfigCommand", "--alter", "--topic=usher-log", "--add-config=retention.ms=86400000"
-    )
+    kafka.call("kafka", "ConfigCommand", "--alter", "--topic=usher-log", "--add-config=retention.ms=86400000")
     until(lambda: is_alerting_after_a_join(opening), "the alert")
     prod.run("migrate", "migrate", "--repair")
     until(lambda: Visitor(opening).join().status == 201, "joins to succeed after the repair")
