@@ -17,6 +17,7 @@ import {
   openPage,
   pollOpening,
   scanAtDoor,
+  selectLanguage,
   signIn,
   waitForScene,
   waitForText,
@@ -84,6 +85,9 @@ async function book(page, capture) {
   await waitForText(page, "#bookings", "₩29,000");
   await page.locator("#bookings svg").first().scrollIntoViewIfNeeded();
   await capture(page, "ticket");
+
+  await selectLanguage(page, "ko");
+  await waitForText(page, "#bookings", /성인.*청소년/);
 }
 
 /** @param {Page} page */
