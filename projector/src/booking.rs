@@ -38,6 +38,7 @@ use crate::page::{Page, Paging};
 use crate::store::{AsOf, Checkpoint, Deadline, Takeover, ViewError};
 
 pub use change::{Change, HoldEdit};
+pub(crate) use counts::set_aside_changes;
 pub use description::SeatDescription;
 pub use filter::{
     BookingFilter, BookingOrder, CheckInFilter, CommonFilter, HoldFilter, PaymentFilter, RefundFilter,
@@ -67,8 +68,11 @@ pub struct SeatView {
 pub struct SeatMap {
     /// The plan that the seats belong to.
     pub plan: PlanName,
-    /// The seat map's version; it is incremented by every event that changes one of the showing's seats.
+    /// The seat map's version; it is incremented by every event that changes one of the showing's seats, or
+    /// `set_aside`.
     pub version: u64,
+    /// See [`SeatCounts::set_aside`].
+    pub set_aside: u64,
     /// The seats, ordered by id.
     pub seats: Vec<SeatView>,
 }
@@ -80,6 +84,8 @@ pub struct SeatChanges {
     pub plan: PlanName,
     /// The seat map version after these changes.
     pub version: u64,
+    /// [`SeatCounts::set_aside`] at that version.
+    pub set_aside: u64,
     /// The current state of every changed seat, ordered by id.
     pub seats: Vec<SeatView>,
 }
@@ -172,8 +178,15 @@ pub struct SettlementView {
     pub refund: Option<RefundReason>,
 }
 
-/// The number of seats in each state. States without seats are omitted.
-pub type SeatCounts = BTreeMap<SeatState, u64>;
+/// A showing's seat counts.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct SeatCounts {
+    /// The number of seats in each state. States without seats are omitted.
+    pub by_state: BTreeMap<SeatState, u64>,
+    /// The number of seats that are set aside for called visitors. It can exceed the free seats between the event that
+    /// takes them and the one that ends the call.
+    pub set_aside: u64,
+}
 
 /// Read access to the booking views.
 #[async_trait]

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
-use usher_events::event::{Event, ExchangeLink, RefundReason, TicketState};
+use usher_events::event::{CallOutcome, Event, ExchangeLink, Party, RefundReason, TicketState};
 use usher_events::ids::{OpeningId, SeatId, ShowingId, Ticket};
 use usher_events::ledger::{self, Cause, Entry};
 use usher_events::time::Timestamp;
@@ -48,6 +48,31 @@ pub struct Seats {
     pub seats: Vec<SeatId>,
 }
 
+/// What a visitor began to wait for.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
+pub struct WaitDetails {
+    /// The venue's id.
+    #[schema(example = "Lumen Gangnam")]
+    pub venue: String,
+    /// The number of seats that the visitor needs.
+    #[schema(example = 2)]
+    pub seats: u32,
+    /// Whether one of them must be a wheelchair space.
+    #[schema(example = false)]
+    pub wheelchair: bool,
+}
+
+/// The seats that a call set aside.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
+pub struct CallDetails {
+    /// The showing that has the seats.
+    #[schema(value_type = String, example = "gangnam-1-1900")]
+    pub showing: ShowingId,
+    /// The number of seats.
+    #[schema(example = 2)]
+    pub seats: u32,
+}
+
 /// The parts of an event that concern one queue ticket.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
@@ -79,6 +104,15 @@ pub struct HistoryDetails {
     /// Why an operator removed the ticket.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
+    /// What the visitor began to wait for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub waits_for: Option<WaitDetails>,
+    /// The call that began or ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub call: Option<CallDetails>,
+    /// How the call ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub outcome: Option<CallOutcome>,
 }
 
 impl HistoryDetails {
@@ -88,6 +122,15 @@ impl HistoryDetails {
 
     fn with_deadline(until: Timestamp) -> Self {
         Self { until: Some(until), ..Self::default() }
+    }
+
+    fn waiting(number: u32) -> Self {
+        Self { number: Some(number), ..Self::with_state(TicketState::Waiting) }
+    }
+
+    fn with_call(number: u32, showing: &ShowingId, seats: u32) -> Self {
+        let call = CallDetails { showing: showing.clone(), seats };
+        Self { number: Some(number), call: Some(call), ..Self::default() }
     }
 
     /// Merges in the seats, deadline and references of one of the event's seat or booking entries.
@@ -125,9 +168,12 @@ pub(crate) fn for_each_ticket_detail(event: &Event, mut visit_ticket: impl FnMut
         }
         Event::TicketMoved(event) => {
             visit_ticket(&event.from, HistoryDetails::with_state(TicketState::Left));
+
+            // Only a visitor who waits for a venue is still away after a move.
+            let state = if event.state == TicketState::Away { TicketState::Waiting } else { event.state };
             visit_ticket(
                 &event.to,
-                HistoryDetails { number: event.number, ..HistoryDetails::with_state(event.state) },
+                HistoryDetails { number: event.number, ..HistoryDetails::with_state(state) },
             );
         }
         Event::VisitorLeft(event) => visit_ticket(&event.ticket, end_details(&event.ticket, event.state)),
@@ -138,6 +184,28 @@ pub(crate) fn for_each_ticket_detail(event: &Event, mut visit_ticket: impl FnMut
                     &admitted.ticket,
                     HistoryDetails { number, ..HistoryDetails::with_deadline(event.enter_by) },
                 );
+            }
+        }
+        Event::VenueWaitStarted(event) => {
+            let Party { seats, wheelchair } = event.party;
+            let waits_for = Some(WaitDetails { venue: event.venue.clone(), seats, wheelchair });
+            visit_ticket(
+                &event.ticket,
+                HistoryDetails { waits_for, ..HistoryDetails::waiting(event.number) },
+            );
+        }
+        Event::VenueWaitStopped(event) => visit_ticket(&event.ticket, HistoryDetails::waiting(event.number)),
+        Event::VisitorsCalled(event) => {
+            for called in &event.called {
+                let details = HistoryDetails::with_call(called.number, &event.showing, called.party.seats);
+                visit_ticket(&called.ticket, HistoryDetails { until: Some(event.enter_by), ..details });
+            }
+        }
+        Event::CallsEnded(event) => {
+            for call in &event.calls {
+                let details = HistoryDetails::with_call(call.number, &call.showing, call.party.seats);
+                let state = call.outcome.resumes_wait().then_some(TicketState::Waiting);
+                visit_ticket(&call.ticket, HistoryDetails { state, outcome: Some(call.outcome), ..details });
             }
         }
         Event::AdmissionsExpired(event) => {
@@ -170,10 +238,6 @@ pub(crate) fn for_each_ticket_detail(event: &Event, mut visit_ticket: impl FnMut
                 );
             }
         }
-        Event::VenueWaitStarted(_)
-        | Event::VenueWaitStopped(_)
-        | Event::VisitorsCalled(_)
-        | Event::CallsEnded(_) => {}
         Event::VisitorsRequeued(_) => {
             event.tickets(|ticket| visit_ticket(ticket, HistoryDetails::with_state(TicketState::Waiting)));
         }

@@ -61,7 +61,7 @@ pub struct DrawView {
 pub struct VisitorTotals {
     /// The number of joins. A place transferred to another ticket is not counted again.
     pub joined: u32,
-    /// The number of admissions. A visitor who is admitted again after missing one counts twice.
+    /// The number of admissions, including calls. A visitor who is admitted again after missing one counts twice.
     pub admitted: u32,
     /// The number of entries into the seat window.
     pub entered: u32,
@@ -101,12 +101,14 @@ pub struct OpeningStatus {
     pub draw: DrawView,
     /// How many tickets are in each state; states without any are left out.
     pub counts: BTreeMap<TicketState, u32>,
+    /// How many of the admitted visitors were called to a venue. They take no room until they enter.
+    pub called: u32,
     /// Cumulative visitor counts.
     pub totals: VisitorTotals,
     /// Joins per 10-second interval, keyed by its start in Unix milliseconds, for the latest five minutes.
     pub inflow: BTreeMap<i64, u32>,
     /// Admissions per 10-second interval, keyed by its start in Unix milliseconds, for the latest five
-    /// minutes.
+    /// minutes. Calls are left out, because they do not move the queue.
     pub outflow: BTreeMap<i64, u32>,
 }
 
@@ -128,6 +130,8 @@ impl OpeningStatus {
 pub struct TicketView {
     /// The ticket's current state.
     pub state: TicketState,
+    /// Whether the visitor waits for a venue. The state is then `Away`.
+    pub waits_for_venue: bool,
     /// The ticket's queue number; `None` in the lobby.
     pub number: Option<u32>,
     /// The number of present visitors ahead. Only set for a numbered ticket that is waiting or away.

@@ -99,6 +99,8 @@ pub(crate) const FREQUENT_QUEUE_EVENTS: &[&str] = &[
     "VisitorEntered",
     "VisitorWaitlisted",
     "VisitorsRequeued",
+    "VenueWaitStarted",
+    "VenueWaitStopped",
 ];
 
 /// Timeout for writing one batch. A batch has at most a few thousand records and takes about a second, so

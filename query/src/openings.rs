@@ -76,6 +76,11 @@ pub(crate) struct ShowingsDocument<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = std::collections::BTreeMap<String, u64>, required = false, example = json!({"gangnam-1-1900": 208}))]
     available: Option<&'a BTreeMap<&'a ShowingId, u64>>,
+    /// Only with `seats_left=true`: how many of the seats left are set aside for called visitors, in the showings that
+    /// have any. Subtract them for everybody else.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = std::collections::BTreeMap<String, u64>, required = false, example = json!({"gangnam-1-1900": 4}))]
+    set_aside: Option<&'a BTreeMap<&'a ShowingId, u64>>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
 }
@@ -85,6 +90,7 @@ pub(crate) struct ShowingsDocument<'a> {
 pub(crate) struct SeatsByShowing<'a> {
     pub(crate) left: BTreeMap<&'a ShowingId, u64>,
     pub(crate) available: BTreeMap<&'a ShowingId, u64>,
+    pub(crate) set_aside: BTreeMap<&'a ShowingId, u64>,
 }
 
 impl ShowingsDocument<'_> {
@@ -103,6 +109,7 @@ impl ShowingsDocument<'_> {
             showings_version: version,
             seats_left: seats.map(|seats| &seats.left),
             available: seats.map(|seats| &seats.available),
+            set_aside: seats.map(|seats| &seats.set_aside),
             as_of,
         };
         PreparedResponse::with_weak_etag(&document, &(version, seats))

@@ -64,6 +64,10 @@ pub(crate) struct SeatsDocument<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = 411)]
     since: Option<u64>,
+    /// How many seats are set aside for called visitors at this version. They are a count, so any free seat can be
+    /// held while that many remain.
+    #[schema(required = false, example = 4)]
+    set_aside: u64,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
     /// The seats with their states. Omitted from a compact map.
@@ -109,25 +113,39 @@ impl CachedSeatMap {
     }
 
     fn full_response(&self, showing: &ShowingId) -> Result<&PreparedResponse, Problem> {
-        let version = self.map.version;
+        let SeatMap { version, set_aside, .. } = *self.map;
         let as_of = self.as_of.clone();
         get_or_try_init(&self.full_response, || {
             let seats = get_or_try_init(&self.serialised.seats, || serialise_seats(&self.map.seats))?;
-            let document =
-                SeatsDocument { showing, version, since: None, as_of, seats: Some(seats), states: None };
+            let document = SeatsDocument {
+                showing,
+                version,
+                since: None,
+                set_aside,
+                as_of,
+                seats: Some(seats),
+                states: None,
+            };
             PreparedResponse::with_weak_etag(&document, &(showing, version))
         })
     }
 
     fn compact_response(&self, showing: &ShowingId) -> Result<&PreparedResponse, Problem> {
-        let version = self.map.version;
+        let SeatMap { version, set_aside, .. } = *self.map;
         let as_of = self.as_of.clone();
         get_or_try_init(&self.compact_response, || {
             let letters = self.map.seats.iter();
             let states =
                 self.serialised.states.get_or_init(|| letters.map(|seat| state_letter(seat.state)).collect());
-            let document =
-                SeatsDocument { showing, version, since: None, as_of, seats: None, states: Some(states) };
+            let document = SeatsDocument {
+                showing,
+                version,
+                since: None,
+                set_aside,
+                as_of,
+                seats: None,
+                states: Some(states),
+            };
             PreparedResponse::with_weak_etag(&document, &(showing, version, "compact"))
         })
     }
@@ -157,21 +175,36 @@ pub(crate) fn changes_since(
 ) -> Result<PreparedResponse, Problem> {
     let changed = map.seats.iter().filter(|seat| seat.version > since);
     let seats = serialise_seats(changed)?;
-    let version = map.version;
-    let document =
-        SeatsDocument { showing, version, since: Some(since), as_of, seats: Some(&seats), states: None };
+    let SeatMap { version, set_aside, .. } = *map;
+    let document = SeatsDocument {
+        showing,
+        version,
+        since: Some(since),
+        set_aside,
+        as_of,
+        seats: Some(&seats),
+        states: None,
+    };
     PreparedResponse::with_weak_etag(&document, &(showing, version, since))
 }
 
-/// Builds the response for when no seat changed after `version`.
+/// Builds the response that gives the map's version, and lists no changes.
 pub(crate) fn no_changes_response(
     showing: &ShowingId,
-    version: u64,
+    map: &SeatMap,
     as_of: AsOf,
 ) -> Result<PreparedResponse, Problem> {
     let seats = serialise_seats([])?;
-    let document =
-        SeatsDocument { showing, version, since: Some(version), as_of, seats: Some(&seats), states: None };
+    let SeatMap { version, set_aside, .. } = *map;
+    let document = SeatsDocument {
+        showing,
+        version,
+        since: Some(version),
+        set_aside,
+        as_of,
+        seats: Some(&seats),
+        states: None,
+    };
     PreparedResponse::with_weak_etag(&document, &(showing, version, version))
 }
 
@@ -187,7 +220,7 @@ fn apply_changes(map: &Arc<SeatMap>, changes: SeatChanges) -> Arc<SeatMap> {
             Err(at) => seats.insert(at, change),
         }
     }
-    Arc::new(SeatMap { plan: changes.plan, version: changes.version, seats })
+    Arc::new(SeatMap { plan: changes.plan, version: changes.version, set_aside: changes.set_aside, seats })
 }
 
 impl QueryState {

@@ -136,13 +136,13 @@ impl CachedStatus {
 
     /// Whether visitors are still admitted, given the seats that are left.
     pub(crate) fn is_admitting(&self) -> bool {
-        is_admitting(&self.queue_status, self.inventory.is_sold_out())
+        is_admitting(&self.queue_status, &self.inventory)
     }
 
     /// Estimates how many more visitors will sell out the seats. `None` if that is unknown, or if admissions
     /// stop once sold out.
     pub(crate) fn visitors_until_sold_out(&self) -> Option<f64> {
-        let SeatCountsDocument { free, held, booked } = self.seat_totals;
+        let SeatCountsDocument { free, held, booked, .. } = self.seat_totals;
         let admits_when_sold_out = !self.queue_status.policy.only_while_seats_last;
         chance::visitors_until_sold_out(free, held + booked, self.queue_status.totals.entered)
             .filter(|_| admits_when_sold_out && !self.inventory.is_stale())
@@ -150,7 +150,7 @@ impl CachedStatus {
 
     /// Estimates the probability that a seat is left for a visitor with `ahead` others ahead.
     pub(crate) fn seat_probability(&self, ahead: u32) -> Option<f64> {
-        let SeatCountsDocument { free, held, booked } = self.seat_totals;
+        let SeatCountsDocument { free, held, booked, set_aside } = self.seat_totals;
         let entered = self.queue_status.totals.entered;
         let max_seats = self.queue_status.policy.max_seats;
         // Demand per visitor is only known once enough visits have finished.
@@ -158,7 +158,7 @@ impl CachedStatus {
         if finished < chance::MIN_SAMPLE_VISITORS || self.inventory.is_stale() {
             return None;
         }
-        chance::seat_probability(ahead, free, held + booked, entered, max_seats)
+        chance::seat_probability(ahead, free - set_aside, held + booked, entered, max_seats)
     }
 
     pub(crate) fn queue(&self) -> &OpeningStatus {

@@ -13,7 +13,7 @@ use usher_log::record::Offset;
 
 use super::{
     BookingEdit, BookingView, CheckIn, HoldView, Refund, Repayment, SeatHistoryEntry, SettlementView,
-    StaffAction, UnfinishedExchange,
+    StaffAction, UnfinishedExchange, set_aside_changes,
 };
 use crate::store::{Deadline, PositionedEvent, Takeover};
 
@@ -39,6 +39,8 @@ pub enum Change {
         /// The seats' new state, and who caused the change.
         step: SeatHistoryEntry,
     },
+    /// Raises or lowers the number of a showing's seats that are set aside. An event has at most one per showing.
+    SetAside(ShowingId, i64),
     /// Adds a hold.
     Hold(HoldView),
     /// Updates a hold.
@@ -125,6 +127,8 @@ impl Change {
         changes.extend((!halls.is_empty()).then_some(Self::Halls(halls)));
         let names = located.event.hall_facts().into_iter().flat_map(|facts| &facts.names);
         changes.extend(names.map(|stated| Self::Name(stated.clone(), located.event.at())));
+        let set_aside = set_aside_changes(&located.event).into_iter();
+        changes.extend(set_aside.map(|(showing, change)| Self::SetAside(showing.clone(), change)));
 
         let mut vacated = &[][..];
         for entry in entries {

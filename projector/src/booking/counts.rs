@@ -1,6 +1,10 @@
-//! Per-state seat counts, updated incrementally as seats change.
+//! A showing's seat counts, updated incrementally as seats change and calls begin and end.
+
+use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
+use usher_events::event::Event;
+use usher_events::ids::ShowingId;
 use usher_events::states::SeatState;
 
 use super::SeatCounts;
@@ -21,9 +25,9 @@ impl SeatStateCounts {
         self.0[state as usize]
     }
 
-    /// Returns the counts by state, omitting states without seats.
-    pub(super) fn to_map(self) -> SeatCounts {
-        SeatState::ALL.into_iter().zip(self.0).filter(|(_, count)| *count > 0).collect()
+    pub(super) fn with_set_aside(self, set_aside: u64) -> SeatCounts {
+        let by_state = SeatState::ALL.into_iter().zip(self.0).filter(|(_, count)| *count > 0).collect();
+        SeatCounts { by_state, set_aside }
     }
 }
 
@@ -33,4 +37,18 @@ impl FromIterator<SeatState> for SeatStateCounts {
         states.into_iter().for_each(|state| counts.0[state as usize] += 1);
         counts
     }
+}
+
+/// Returns by how much an event changes the number of seats that are set aside, for each showing that it affects.
+pub(crate) fn set_aside_changes(event: &Event) -> BTreeMap<&ShowingId, i64> {
+    let mut changes = BTreeMap::new();
+
+    if let Event::VisitorsCalled(event) = event {
+        changes.insert(&event.showing, event.called.iter().map(|called| i64::from(called.party.seats)).sum());
+    } else if let Event::CallsEnded(event) = event {
+        for call in &event.calls {
+            *changes.entry(&call.showing).or_default() -= i64::from(call.party.seats);
+        }
+    }
+    changes
 }

@@ -135,9 +135,11 @@ impl BookingReader for MemoryBookings {
     ) -> Result<AsOf<Option<SeatMap>>, ViewError> {
         let read = |bookings: &Bookings| {
             let (seats, hall) = bookings.seats_and_hall(showing)?;
+            let summary = bookings.brief.showing_summary(showing)?;
             Some(SeatMap {
-                plan: bookings.brief.plan_of(showing)?,
+                plan: summary.showing.plan.clone(),
                 version: seats.version,
+                set_aside: summary.set_aside,
                 seats: seats.all_seats(hall),
             })
         };
@@ -153,10 +155,13 @@ impl BookingReader for MemoryBookings {
     ) -> Result<AsOf<Option<SeatChanges>>, ViewError> {
         let read = |bookings: &Bookings| {
             let (seats, hall) = bookings.seats_and_hall(showing)?;
-            let plan = bookings.brief.plan_of(showing)?;
-            let changes =
-                || SeatChanges { plan, version: seats.version, seats: seats.changed_since(hall, since) };
-            (since <= seats.version).then(changes)
+            let summary = bookings.brief.showing_summary(showing)?;
+            (since <= seats.version).then(|| SeatChanges {
+                plan: summary.showing.plan.clone(),
+                version: seats.version,
+                set_aside: summary.set_aside,
+                seats: seats.changed_since(hall, since),
+            })
         };
         self.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
     }
@@ -168,7 +173,7 @@ impl BookingReader for MemoryBookings {
     ) -> Result<AsOf<BTreeMap<ShowingId, SeatCounts>>, ViewError> {
         self.read_summary(opening, partition, |summary| {
             let showings = summary.into_iter().flat_map(|summary| &summary.showings);
-            showings.map(|entry| (entry.showing.showing.clone(), entry.counts.to_map())).collect()
+            showings.map(|entry| (entry.showing.showing.clone(), entry.seat_counts())).collect()
         })
     }
 
@@ -180,7 +185,7 @@ impl BookingReader for MemoryBookings {
     ) -> Result<AsOf<BTreeMap<ShowingId, SeatCounts>>, ViewError> {
         self.read_summary(opening, partition, |summary| {
             let found = showings.iter().filter_map(|showing| summary?.showing_summary(showing));
-            found.map(|entry| (entry.showing.showing.clone(), entry.counts.to_map())).collect()
+            found.map(|entry| (entry.showing.showing.clone(), entry.seat_counts())).collect()
         })
     }
 

@@ -24,6 +24,8 @@ use crate::store::PositionedEvent;
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(super) struct SeatRows {
     pub(super) version_increments: u64,
+    /// The net change of the number of seats that are set aside.
+    pub(super) set_aside_change: i64,
     pub(super) seats: HashMap<SeatId, (SeatState, u64)>,
 }
 
@@ -120,6 +122,11 @@ impl BookingRows {
                 let increment = rows.version_increments;
                 rows.seats.extend(seats.iter().map(|seat| (seat.clone(), (step.state, increment))));
                 self.seat_history.push(SeatHistoryRow { opening, showing, position: at, seats, entry: step });
+            }
+            Change::SetAside(showing, change) => {
+                let rows = self.seats.entry((opening, showing)).or_default();
+                rows.version_increments += 1;
+                rows.set_aside_change += change;
             }
             Change::Hold(hold) => drop(self.holds.insert((opening, hold.hold), hold)),
             Change::HoldEdit(hold, edit) => match self.holds.get_mut(&(opening.clone(), hold)) {

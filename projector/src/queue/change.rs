@@ -18,6 +18,10 @@ pub struct TicketChange {
     pub ticket: Ticket,
     /// The new state. `Waiting` becomes `Lobby` for a ticket without a number.
     pub state: TicketState,
+    /// Sets the ticket's venue flag, which means that an away visitor waits for a venue, or that an admitted one was
+    /// called. Otherwise the change clears it, except that a ticket that leaves keeps it, for an admitted ticket to
+    /// inherit from `moved_from`.
+    pub is_for_venue: bool,
     /// The queue number, if the event assigns one; `None` leaves it unchanged.
     pub number: Option<u32>,
     /// The ticket's deadline to enter or leave the seat window, if the event sets one. Otherwise the ticket
@@ -66,6 +70,8 @@ pub(crate) enum StatusPatch {
         /// The number of visitors admitted.
         count: u32,
     },
+    /// The given number of visitors were called to a venue.
+    Called(u32),
     /// A visitor joined.
     Joined {
         /// The start of the 10-second interval in which the join is counted, in Unix milliseconds.
@@ -160,6 +166,8 @@ impl QueueChange {
                     number: event.number,
                     joins: true,
                     moved_from: Some(event.from),
+                    // Only a visitor who waits for a venue is still away after a move.
+                    is_for_venue: event.state == TicketState::Away,
                     ..ticket_change(event.to, event.state)
                 },
             ]),
@@ -183,6 +191,23 @@ impl QueueChange {
                     count: u32::try_from(event.admitted.len()).unwrap_or(u32::MAX),
                 };
                 counted(tickets.collect(), patch)
+            }
+            Event::VenueWaitStarted(event) => tickets(vec![waiting_for_venue(event.ticket)]),
+            Event::VenueWaitStopped(event) => {
+                tickets(vec![ticket_change(event.ticket, TicketState::Waiting)])
+            }
+            Event::VisitorsCalled(event) => {
+                let deadline = Deadline { at: event.enter_by, given: offset };
+                let called = event.called.iter().map(|called| TicketChange {
+                    is_for_venue: true,
+                    ..with_deadline(called.ticket, TicketState::Admitted, deadline)
+                });
+                let count = u32::try_from(event.called.len()).unwrap_or(u32::MAX);
+                counted(called.collect(), StatusPatch::Called(count))
+            }
+            Event::CallsEnded(event) => {
+                let resumed = event.calls.iter().filter(|call| call.outcome.resumes_wait());
+                tickets(resumed.map(|call| waiting_for_venue(call.ticket)).collect())
             }
             Event::AdmissionsExpired(event) => {
                 let away = event.away.iter().map(|ticket| ticket_change(*ticket, TicketState::Away));
@@ -231,10 +256,6 @@ impl QueueChange {
                 tickets(vec![ticket_change(event.ticket, TicketState::Done)])
             }
             Event::VisitorWaitlisted(_)
-            | Event::VenueWaitStarted(_)
-            | Event::VenueWaitStopped(_)
-            | Event::VisitorsCalled(_)
-            | Event::CallsEnded(_)
             | Event::SourceRuled(_)
             | Event::GateChanged(_)
             | Event::PlanAdded(_)
@@ -285,6 +306,7 @@ impl OpeningStatus {
                 self.totals.admitted += count;
                 add_to_bucket(&mut self.outflow, bucket, count);
             }
+            StatusPatch::Called(count) => self.totals.admitted += count,
             StatusPatch::Joined { bucket } => {
                 self.totals.joined += 1;
                 add_to_bucket(&mut self.inflow, bucket, 1);
@@ -296,8 +318,20 @@ impl OpeningStatus {
     }
 }
 
-fn ticket_change(ticket: Ticket, state: TicketState) -> TicketChange {
-    TicketChange { ticket, state, number: None, deadline: None, joins: false, moved_from: None }
+pub(super) fn ticket_change(ticket: Ticket, state: TicketState) -> TicketChange {
+    TicketChange {
+        ticket,
+        state,
+        is_for_venue: false,
+        number: None,
+        deadline: None,
+        joins: false,
+        moved_from: None,
+    }
+}
+
+fn waiting_for_venue(ticket: Ticket) -> TicketChange {
+    TicketChange { is_for_venue: true, ..ticket_change(ticket, TicketState::Away) }
 }
 
 fn with_deadline(ticket: Ticket, state: TicketState, deadline: Deadline) -> TicketChange {

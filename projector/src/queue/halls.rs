@@ -13,6 +13,7 @@ use usher_events::plan::Showing;
 use usher_events::venues::showings_in;
 use usher_log::record::Offset;
 
+use crate::booking::set_aside_changes;
 use crate::store::PositionedEvent;
 
 /// The log positions at which an opening's showings and seats last changed. Data read at or after such a
@@ -32,7 +33,7 @@ pub struct HallChanges {
 pub(crate) enum HallChangeScope {
     /// The list of showings.
     List,
-    /// The seats of one showing.
+    /// The seats of one showing, or how many of them are set aside.
     Seats(ShowingId),
 }
 
@@ -47,6 +48,7 @@ impl HallChangeScope {
 
         let seats = located.event.seats().into_iter();
         let mut scope: Vec<Self> = seats.map(|(showing, ..)| Self::Seats(showing.clone())).collect();
+        scope.extend(set_aside_changes(&located.event).into_keys().cloned().map(Self::Seats));
         scope.sort_unstable();
         scope.dedup();
         scope

@@ -343,8 +343,8 @@ pub struct ShowingChangedData {
     pub(super) sale_ended: bool,
 }
 
-/// A visitor on the waitlist whose turn it is.
-#[derive(Debug, Serialize, ToSchema)]
+/// A visitor whose turn it is, who was on the waitlist or waited for a venue.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
 pub struct VisitorAdmittedData {
     #[schema(value_type = String)]
     pub(super) opening: OpeningId,
@@ -355,4 +355,17 @@ pub struct VisitorAdmittedData {
     /// The deadline by which the visitor must enter the seat window.
     #[schema(format = DateTime)]
     pub(super) enter_by: String,
+    /// The id of the venue that the visitor waited for. Omitted for a visitor on the waitlist.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) venue: Option<String>,
+    /// The venue's name at the time of the call. Omitted unless it has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) venue_name: Option<String>,
+    /// Only with `venue`: the showing in which seats are set aside for the visitor.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub(super) showing: Option<ShowingId>,
+    /// Only with `venue`: how many seats are set aside.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) seats: Option<u32>,
 }

@@ -24,7 +24,7 @@ use usher_log::Partition;
 
 use super::data::{
     BookingCancelledData, BookingConfirmedData, BookingMovedData, HoldEndedData, RefundDueData,
-    SeatsHeldData, ShowingChangedData,
+    SeatsHeldData, ShowingChangedData, VisitorAdmittedData,
 };
 use super::kind::WebhookKind;
 use super::message::{Body, Message, StoredData};
@@ -85,11 +85,13 @@ impl MessageEnricher {
             WebhookKind::ShowingChanged => {
                 self.enrich::<ShowingChangedData>(opening, message, max_wait).await
             }
+            WebhookKind::VisitorAdmitted => {
+                self.enrich::<VisitorAdmittedData>(opening, message, max_wait).await
+            }
             WebhookKind::HoldExtended
             | WebhookKind::BookingPaid
             | WebhookKind::RefundPaid
-            | WebhookKind::CodeReplaced
-            | WebhookKind::VisitorAdmitted => Some(message.body.clone()),
+            | WebhookKind::CodeReplaced => Some(message.body.clone()),
         }
     }
 
@@ -189,6 +191,21 @@ impl SeatData for ShowingChangedData {
         let venue = self.venue.as_deref();
         self.venue_name = names.venue(venue).map(ToOwned::to_owned);
         self.hall_name = names.hall(venue, hall.id(&self.plan)).map(ToOwned::to_owned);
+        Ok(())
+    }
+}
+
+impl SeatData for VisitorAdmittedData {
+    fn has_places(&self) -> bool {
+        false
+    }
+
+    async fn add_details(&mut self, lookup: &Lookup<'_>, _: &Fares) -> Result<(), ViewNotReady> {
+        let Some(venue) = &self.venue else { return Ok(()) };
+        let Lookup { seat_names, opening, message } = *lookup;
+
+        let names = including_event(message, seat_names.shown_names(opening, message.order.offset).await?)?;
+        self.venue_name = names.venue(Some(venue)).map(ToOwned::to_owned);
         Ok(())
     }
 }

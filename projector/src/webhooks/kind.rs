@@ -38,7 +38,7 @@ pub enum WebhookKind {
     /// A booking has a new reference and door code.
     #[serde(rename = "booking.code_replaced")]
     CodeReplaced,
-    /// A visitor on the waitlist was admitted.
+    /// A visitor on the waitlist was admitted, or one who waited for a venue was called.
     #[serde(rename = "visitor.admitted")]
     VisitorAdmitted,
     /// Staff recorded a booking's payment at the venue.

@@ -1,7 +1,7 @@
 //! Derives the webhooks' subjects and data from events.
 
-use usher_events::event::{Admitted, Event, HallChanged, RefundReason, ShowingChanged};
-use usher_events::ids::{OpeningId, SeatId};
+use usher_events::event::{Admitted, Called, Event, HallChanged, RefundReason, ShowingChanged};
+use usher_events::ids::{OpeningId, SeatId, Ticket};
 use usher_events::ledger::{self, Cause, Entry};
 use usher_events::plan::Showing;
 use usher_events::prices::Fares;
@@ -52,17 +52,39 @@ fn visitor_payloads(located: &PositionedEvent) -> Vec<Payload> {
     let event = &*located.event;
     if let Event::VisitorsAdmitted(event) = event {
         let listed = event.admitted.iter().filter(|_| event.waitlist);
-        let to_payload = |&Admitted { ticket, number }| {
-            let opening = located.opening.clone();
-            let data = VisitorAdmittedData { opening, ticket, number, enter_by: event.enter_by.to_rfc3339() };
-            Payload::without_fares(format!("tickets/{ticket}"), WebhookData::VisitorAdmitted(data))
+        let data = |&Admitted { ticket, number }| admission(&located.opening, ticket, number, event.enter_by);
+        return listed.map(data).map(admission_payload).collect();
+    }
+    if let Event::VisitorsCalled(event) = event {
+        let data = |&Called { ticket, number, party }| VisitorAdmittedData {
+            venue: Some(event.venue.clone()),
+            showing: Some(event.showing.clone()),
+            seats: Some(party.seats),
+            ..admission(&located.opening, ticket, number, event.enter_by)
         };
-        return listed.map(to_payload).collect();
+        return event.called.iter().map(data).map(admission_payload).collect();
     }
 
     let entries = ledger::entries(event, None);
     let vacated = vacated_seats(&entries);
     entries.iter().filter_map(|entry| SaleChange { located, entry, vacated }.payload()).collect()
+}
+
+fn admission(opening: &OpeningId, ticket: Ticket, number: u32, enter_by: Timestamp) -> VisitorAdmittedData {
+    VisitorAdmittedData {
+        opening: opening.clone(),
+        ticket,
+        number,
+        enter_by: enter_by.to_rfc3339(),
+        venue: None,
+        venue_name: None,
+        showing: None,
+        seats: None,
+    }
+}
+
+fn admission_payload(data: VisitorAdmittedData) -> Payload {
+    Payload::without_fares(format!("tickets/{}", data.ticket), WebhookData::VisitorAdmitted(data))
 }
 
 /// Returns the seats that the swap or move among one event's `entries` gave up.

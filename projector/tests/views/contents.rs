@@ -14,3 +14,4 @@ pub(crate) mod shown_names;
 pub(crate) mod staff;
 pub(crate) mod store_equivalence;
 pub(crate) mod venue_payments;
+pub(crate) mod venue_waits;

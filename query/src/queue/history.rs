@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use axum::extract::State;
 use axum::response::Response;
 use serde::Serialize;
-use usher_events::event::{ExchangeLink, RefundReason, TicketState};
+use usher_events::event::{CallOutcome, ExchangeLink, RefundReason, TicketState};
 use usher_events::ids::{OpeningId, SeatId, ShowingId, Ticket};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
@@ -13,7 +13,7 @@ use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_projector::history::{HistoryEntry, Seats};
+use usher_projector::history::{CallDetails, HistoryEntry, Seats, WaitDetails};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -91,6 +91,18 @@ struct HistoryEntryDocument {
     /// Why an operator removed the ticket.
     #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<String>,
+    /// What the visitor began to wait for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    waits_for: Option<WaitDetails>,
+    /// The call that began or ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    call: Option<CallDetails>,
+    /// How the call ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    outcome: Option<CallOutcome>,
 }
 
 /// A visitor's history.
@@ -198,5 +210,8 @@ fn entry_document(entry: HistoryEntry, partition: Partition, drawn: Option<u32>)
         exchanged_for: details.exchanged_for,
         door: details.door,
         reason: details.reason,
+        waits_for: details.waits_for,
+        call: details.call,
+        outcome: details.outcome,
     }
 }

@@ -11,7 +11,8 @@ const ENTRY_MS: i64 = 30_000;
 /// Whether visitors wait while the seat window is full, mostly of visitors who were admitted a while ago and have not
 /// entered. Earlier admissions then say nothing about when the next one comes.
 pub(crate) fn is_held_up(status: &OpeningStatus, now: Timestamp) -> bool {
-    let admitted = status.count(TicketState::Admitted);
+    // Called visitors take no room until they enter.
+    let admitted = status.count(TicketState::Admitted).saturating_sub(status.called);
     let occupied = admitted + status.count(TicketState::Inside);
 
     let recent_since = (now.0 - ENTRY_MS).div_euclid(BUCKET_MS) * BUCKET_MS;

@@ -30,7 +30,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
 struct TicketDocument<'a> {
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: &'a Ticket,
-    /// The ticket's state.
+    /// The ticket's state. A visitor who waits for a venue is `waiting`.
     state: TicketState,
     /// Rank in the queue; null in the lobby.
     #[schema(required = true, example = 2100)]
@@ -41,11 +41,11 @@ struct TicketDocument<'a> {
     /// Number of present visitors ahead. Only while queueing.
     #[schema(required = true, example = 842)]
     ahead: Option<u32>,
-    /// Estimated admission time. Only while waiting, and while visitors are being admitted.
+    /// Estimated admission time. Only while waiting, but not for a venue, and while visitors are being admitted.
     #[schema(required = true)]
     eta: Option<Eta>,
     /// Probability that a seat is free on admission, from 0 to 1 in tenths, based on what earlier visitors took.
-    /// Only while waiting, and once some visitors have had their turn.
+    /// Only while waiting, but not for a venue, and once some visitors have had their turn.
     #[schema(required = true, example = 0.6)]
     chance: Option<f64>,
     /// Deadline to enter. Only once admitted.
@@ -134,7 +134,7 @@ async fn get_ticket(
         |in_state| view.deadline.filter(|_| view.state == in_state).map(|at| at.effective_at(found.takeover));
     private_json(&TicketDocument {
         ticket: &ticket,
-        state: view.state,
+        state: if view.waits_for_venue { TicketState::Waiting } else { view.state },
         number: view.number,
         position: view.ahead.map(|ahead| ahead + 1),
         ahead: view.ahead,

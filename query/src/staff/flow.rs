@@ -63,7 +63,7 @@ struct FlowDocument {
     /// Total number of visitors who joined.
     #[schema(example = 10_160)]
     joined: u32,
-    /// Total admissions, including repeat admissions after a miss.
+    /// Total admissions, including repeat admissions after a miss, and calls to a venue.
     #[schema(example = 1310)]
     admitted: u32,
     /// Total number of visitors who entered the seat window.
@@ -76,7 +76,7 @@ struct FlowDocument {
     #[schema(example = 10)]
     bucket_s: u32,
     /// Joins and admissions per bucket over the last five minutes, oldest first. The last bucket is
-    /// incomplete.
+    /// incomplete. Calls to a venue are left out, because they do not move the queue.
     buckets: Vec<BucketDocument>,
     /// A sample visitor for checking wait estimates. Null if no waiting visitor has an estimate.
     #[schema(required = true)]

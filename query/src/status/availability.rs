@@ -4,7 +4,7 @@
 pub(crate) mod free_seats;
 pub(crate) mod venues;
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::{Arc, OnceLock};
 
 use axum::http::HeaderMap;
@@ -72,7 +72,7 @@ impl Availability {
 
     fn prepare(&self, only: &ShowingFilter) -> Result<PreparedResponse, Problem> {
         let indices = self.showings.indices(only);
-        let by_showing = |pick: fn(SeatCount) -> u64| {
+        let by_showing = |pick: fn(SeatCount) -> u64| -> BTreeMap<_, _> {
             let entry =
                 |index: &usize| (&self.showings.showings[*index].showing, pick(self.count_at(*index)));
             indices.iter().map(entry).collect()
@@ -81,6 +81,10 @@ impl Availability {
         let seats = SeatsByShowing {
             left: by_showing(|count| count.left),
             available: by_showing(|count| count.available),
+            set_aside: by_showing(|count| count.set_aside)
+                .into_iter()
+                .filter(|(_, seats)| *seats > 0)
+                .collect(),
         };
         ShowingsDocument::prepare(&self.showings, only, Some(&seats), self.as_of.clone())
     }

@@ -16,6 +16,8 @@ pub(crate) struct OpeningSeatCounts {
     index_by_showing: Arc<HashMap<ShowingId, usize>>,
     counts_by_showing: Vec<CountsByState>,
     total: CountsByState,
+    /// The free seats that are set aside, by the index of each showing that has any.
+    set_aside: BTreeMap<usize, u64>,
 }
 
 impl OpeningSeatCounts {
@@ -25,6 +27,7 @@ impl OpeningSeatCounts {
             index_by_showing: index,
             counts_by_showing: vec![CountsByState::default(); all.len()],
             total: CountsByState::default(),
+            set_aside: BTreeMap::new(),
         }
         .updated_with(all)
     }
@@ -34,10 +37,15 @@ impl OpeningSeatCounts {
         for (showing, counts) in changed {
             let Some(at) = self.index_by_showing.get(showing) else { continue };
             for state in SeatState::ALL {
-                let now = counts.get(&state).copied().unwrap_or(0);
+                let now = counts.by_state.get(&state).copied().unwrap_or(0);
                 let before = std::mem::replace(&mut self.counts_by_showing[*at][state as usize], now);
                 self.total[state as usize] = self.total[state as usize] - before + now;
             }
+
+            match counts.set_aside.min(self.counts_by_showing[*at][SeatState::Free as usize]) {
+                0 => self.set_aside.remove(at),
+                set_aside => self.set_aside.insert(*at, set_aside),
+            };
         }
         self
     }
@@ -52,5 +60,14 @@ impl OpeningSeatCounts {
         self.index_by_showing
             .get(showing)
             .map_or(0, |at| self.counts_by_showing[*at][SeatState::Free as usize])
+    }
+
+    /// Returns how many of a showing's free seats are set aside.
+    pub(crate) fn set_aside_in_showing(&self, showing: &ShowingId) -> u64 {
+        self.index_by_showing.get(showing).and_then(|at| self.set_aside.get(at)).copied().unwrap_or(0)
+    }
+
+    pub(crate) fn has_set_aside_seats(&self) -> bool {
+        !self.set_aside.is_empty()
     }
 }

@@ -29,16 +29,26 @@ pub(super) struct SeatCountsDocument {
     pub(super) held: u64,
     #[schema(example = 120)]
     pub(super) booked: u64,
+    /// How many of the free seats are set aside for called visitors. Omitted if none is.
+    #[serde(skip_serializing_if = "is_zero")]
+    #[schema(required = false, example = 4)]
+    pub(super) set_aside: u64,
 }
 
 impl SeatCountsDocument {
     pub(super) fn from_halls(halls: &HallSummary, policy: &Policy) -> Self {
+        let now = Timestamp::now();
         Self {
-            free: halls.free_seat_count(policy, Timestamp::now()),
+            free: halls.free_seat_count(policy, now),
+            set_aside: halls.set_aside_seat_count(policy, now),
             held: halls.seats_in_state(SeatState::Held),
             booked: halls.seats_in_state(SeatState::Booked),
         }
     }
+}
+
+fn is_zero<T: Default + PartialEq>(count: &T) -> bool {
+    *count == T::default()
 }
 
 /// Admission limits.
@@ -50,7 +60,7 @@ struct Rate {
     /// Maximum number of visitors admitted or inside at once.
     #[schema(example = 200)]
     capacity: u32,
-    /// Number of admissions in the last five minutes.
+    /// Number of admissions in the last five minutes, without calls to a venue.
     #[schema(example = 2950)]
     admitted_in_last_5_min: u32,
 }
@@ -181,10 +191,16 @@ pub(crate) struct StatusDocument<'a> {
     lobby: u32,
     #[schema(example = 8640)]
     waiting: u32,
+    /// Includes the visitors who wait for a venue.
     #[schema(example = 120)]
     away: u32,
     #[schema(example = 12)]
     admitted: u32,
+    /// How many of the `admitted` visitors were called to a venue. They take no room in the seat window until they
+    /// enter. Omitted if there are none.
+    #[serde(skip_serializing_if = "is_zero")]
+    #[schema(required = false, example = 2)]
+    called: u32,
     #[schema(example = 188)]
     inside: u32,
     #[schema(example = 900)]
@@ -205,7 +221,7 @@ pub(crate) struct StatusDocument<'a> {
     #[schema(required = false, example = false)]
     seats_unknown: bool,
     /// Whether a visitor entering now would find no seat, because all are taken, reserved or no longer on sale.
-    /// Held seats may become available again.
+    /// Held seats may become available again. Seats that are set aside count as free.
     #[schema(example = false)]
     sold_out: bool,
     /// True if the opening is `sold_out` except for spaces that are reserved for wheelchair users; otherwise omitted.
@@ -280,9 +296,9 @@ impl<'a> StatusDocument<'a> {
     }
 }
 
-/// Whether visitors are still admitted, given whether the opening is sold out.
-pub(super) fn is_admitting(status: &OpeningStatus, sold_out: bool) -> bool {
-    !sold_out || !status.policy.only_while_seats_last
+/// Whether visitors are still admitted, given the seats that are left.
+pub(super) fn is_admitting(status: &OpeningStatus, inventory: &Inventory) -> bool {
+    inventory.seats_left == SeatsLeft::ForAnybody || !status.policy.only_while_seats_last
 }
 
 pub(crate) fn is_presale(policy: &Policy) -> bool {
@@ -300,7 +316,6 @@ pub(super) fn status_document<'a>(
     now: Timestamp,
 ) -> StatusDocument<'a> {
     let halls = inventory.halls.as_ref();
-    let sold_out = inventory.is_sold_out();
     let cancelled = halls.is_some_and(|halls| halls.showings.value.are_all_cancelled());
     let count = |state| status.count(state);
     let queue_length = count(TicketState::Waiting) + count(TicketState::Lobby);
@@ -320,6 +335,7 @@ pub(super) fn status_document<'a>(
         waiting: count(TicketState::Waiting),
         away: count(TicketState::Away),
         admitted: count(TicketState::Admitted),
+        called: status.called,
         inside: count(TicketState::Inside),
         done: count(TicketState::Done),
         left: count(TicketState::Left),
@@ -327,7 +343,7 @@ pub(super) fn status_document<'a>(
         seats,
         seats_stale: inventory.is_stale(),
         seats_unknown: halls.is_none(),
-        sold_out,
+        sold_out: inventory.is_sold_out(),
         only_wheelchair_spaces: inventory.seats_left == SeatsLeft::WheelchairSpaces,
         held_up: is_held_up(status, now),
         cancelled,
@@ -357,7 +373,7 @@ pub(super) fn status_document<'a>(
             capacity: status.policy.capacity,
             admitted_in_last_5_min: status.recent_admissions(now),
         },
-        estimate: pace.filter(|_| is_admitting(status, sold_out)).map(wait_estimate_from_rate),
+        estimate: pace.filter(|_| is_admitting(status, inventory)).map(wait_estimate_from_rate),
         message: status.message.as_deref(),
         showings: ShowingsField::Omitted([]),
         showings_version: Some(halls.map_or("unknown", |halls| &halls.showings.value.version)),

@@ -99,6 +99,21 @@ impl HallSummary {
             - off_sale.map(|showing| self.free_seats_in_showing(&showing.showing)).sum::<u64>()
     }
 
+    /// Returns how many of the seats in [`Self::free_seat_count`] are set aside.
+    pub(crate) fn set_aside_seat_count(&self, policy: &Policy, now: Timestamp) -> u64 {
+        if !self.counts.value.has_set_aside_seats() {
+            return 0;
+        }
+
+        let on_sale = self.showings.value.showings.iter().filter(|showing| policy.is_on_sale(showing, now));
+        on_sale.map(|showing| self.set_aside_in_showing(&showing.showing)).sum()
+    }
+
+    /// Returns how many of a showing's free seats are set aside.
+    pub(crate) fn set_aside_in_showing(&self, showing: &ShowingId) -> u64 {
+        self.counts.value.set_aside_in_showing(showing)
+    }
+
     /// Returns the number of free seats in a showing.
     pub(crate) fn free_seats_in_showing(&self, showing: &ShowingId) -> u64 {
         self.counts.value.free_seats_in_showing(showing)

@@ -37,7 +37,7 @@ impl Inventory {
     }
 
     pub(super) fn is_sold_out(&self) -> bool {
-        self.seats_left != SeatsLeft::ForAnybody
+        self.seats_left < SeatsLeft::SetAside
     }
 
     pub(super) fn is_stale(&self) -> bool {

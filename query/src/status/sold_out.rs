@@ -32,13 +32,15 @@ pub(crate) enum SeatsLeft {
     None,
     /// The only free seats are spaces that are reserved for wheelchair users.
     WheelchairSpaces,
+    /// There are free seats that are not reserved, but all of them are set aside for called visitors.
+    SetAside,
     /// There are free seats that anybody may hold. An opening without showings always has this value.
     #[default]
     ForAnybody,
 }
 
-/// Remembers the showings whose free seats are all reserved. Checking this needs a showing's seat map, and an
-/// opening may have thousands of showings, so the cache is reused across status refreshes.
+/// Remembers the showings whose free seats are all reserved or set aside. Checking this needs a showing's seat map,
+/// and an opening may have thousands of showings, so the cache is reused across status refreshes.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct OnlyReservedCache(Arc<Mutex<HashMap<ShowingId, CachedCheck>>>);
 
@@ -50,6 +52,7 @@ type CachedCheck = (Offset, ReservationInputs, SeatsLeft);
 #[derive(Debug, PartialEq, Eq)]
 struct ReservationInputs {
     free_seat_count: u64,
+    set_aside: u64,
     reserved_kinds: [bool; 2],
 }
 
@@ -81,9 +84,11 @@ impl QueryState {
                 continue;
             }
 
+            let set_aside = halls.set_aside_in_showing(&showing.showing);
             let kinds = [SeatKind::Wheelchair, SeatKind::Companion];
             let inputs = ReservationInputs {
                 free_seat_count: free,
+                set_aside,
                 reserved_kinds: kinds.map(|kind| is_reserved(kind, policy, showing, now)),
             };
             let still_holds = |(at, previous_inputs, _): &&(Offset, ReservationInputs, SeatsLeft)| {
@@ -102,19 +107,25 @@ impl QueryState {
                     && reserved.get(seat).is_some_and(|kind| is_reserved(*kind, policy, showing, now))
             };
             // Usually there are more free seats than reserved ones, so the seat map is not needed.
-            if free > reserved.keys().filter(|seat| is_seat_reserved(seat)).count() as u64 {
+            if free - set_aside > reserved.keys().filter(|seat| is_seat_reserved(seat)).count() as u64 {
                 return Ok(SeatsLeft::ForAnybody);
             }
 
             let seat_map = self.seats(opening, partition, &showing.showing, Freshness::at_least(0)).await?;
             let seats = seat_map.value.iter().flat_map(|seat_map| &seat_map.map.seats);
             let mut free_seats = seats.filter(|seat| seat.state == SeatState::Free);
-            if free_seats.clone().any(|seat| !is_seat_reserved(&seat.seat)) {
+            let unreserved = free_seats.clone().filter(|seat| !is_seat_reserved(&seat.seat)).count() as u64;
+            if unreserved > set_aside {
                 return Ok(SeatsLeft::ForAnybody);
             }
 
-            let has_space = free_seats.any(|seat| reserved.get(&seat.seat) == Some(&SeatKind::Wheelchair));
-            let left = if has_space { SeatsLeft::WheelchairSpaces } else { SeatsLeft::None };
+            let left = if unreserved > 0 {
+                SeatsLeft::SetAside
+            } else if free_seats.any(|seat| reserved.get(&seat.seat) == Some(&SeatKind::Wheelchair)) {
+                SeatsLeft::WheelchairSpaces
+            } else {
+                SeatsLeft::None
+            };
             only_reserved
                 .lock()
                 .insert(showing.showing.clone(), (seat_map.position.min(position), inputs, left));

@@ -150,7 +150,7 @@ impl QueryState {
             if onsales.is_empty() && programme.as_ref().is_some_and(|it| it.venues > 1) {
                 let availability = self.availability(id, partition, at_least).await?;
                 positions.include(partition, availability.position);
-                sold_out_venues = Some(availability.value.sold_out_venues());
+                sold_out_venues = Some(availability.value.venues_without_seats_on_offer());
             }
 
             content_hashes.push(status.content_hash);

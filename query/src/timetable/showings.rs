@@ -123,7 +123,7 @@ struct DayShowing<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "Asia/Seoul")]
     time_zone: Option<&'a str>,
-    /// Free seats, without unreleased `house` seats.
+    /// Free seats, without unreleased `house` seats and those that are set aside for called visitors.
     #[schema(example = 212)]
     seats_left: u64,
     /// The seats left that anybody may hold, without those that are reserved for wheelchair users.
@@ -249,8 +249,8 @@ impl<'a> DayShowing<'a> {
             starts_at: showing.starts_at,
             ends_at: showing.ends_at,
             time_zone: showing.time_zone.as_deref(),
-            seats_left: seats.left,
-            available: seats.available,
+            seats_left: seats.left - seats.set_aside,
+            available: seats.available.saturating_sub(seats.set_aside),
         }
     }
 }

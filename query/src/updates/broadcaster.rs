@@ -86,7 +86,7 @@ impl QueryState {
         let cached = self.seats(opening, partition, showing, Freshness::latest(0)).await?;
         let not_found = || not_found_as_of("showing", partition, cached.position);
         let CachedSeatMap { map, .. } = cached.value.as_ref().ok_or_else(not_found)?;
-        let document = no_changes_response(showing, map.version, AsOf::one(partition, cached.position))?.body;
+        let document = no_changes_response(showing, map, AsOf::one(partition, cached.position))?.body;
         let document = document.ok_or_else(not_found)?;
         Ok(SeatBaseline { version: map.version, position: cached.position, document })
     }
@@ -248,7 +248,7 @@ impl Broadcaster {
             Ordering::Equal => stream.mark_seats_checked(cached.position),
             Ordering::Greater => {
                 let changes = changes_since(showing, map, version, as_of())?.body;
-                let document = no_changes_response(showing, map.version, as_of())?.body;
+                let document = no_changes_response(showing, map, as_of())?.body;
                 if let (Some(changes), Some(document)) = (changes, document) {
                     let baseline = SeatBaseline { version: map.version, position: cached.position, document };
                     stream.publish_seats(&changes, baseline);

@@ -34,4 +34,5 @@ mod timetable_agreement;
 mod updates;
 mod venue_keys;
 mod venue_payments;
+mod venue_waits;
 mod venues;

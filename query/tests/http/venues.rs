@@ -15,7 +15,7 @@ use crate::test_app::{PREMIERE_PATH, TestApp};
 const ORDINARY_SEATS: [&str; 6] = ["A2", "A3", "A4", "B1", "B2", "B3"];
 
 /// Each showing has six ordinary seats and a reserved wheelchair space. Seoul has one showing, and Jeju two.
-fn national_sale(capacity: u32) -> OpeningScheduled {
+pub(crate) fn national_sale(capacity: u32) -> OpeningScheduled {
     let showing = |venue, id| showing_at(venue, id, 9 * DAY_MINUTES);
     let showings = vec![
         Showing { region: Some("Capital".into()), ..showing("Seoul", "evening") },
@@ -28,7 +28,7 @@ fn national_sale(capacity: u32) -> OpeningScheduled {
     OpeningScheduled { showings, policy, ..opening_scheduled() }
 }
 
-async fn read_after(app: &TestApp, events: impl IntoIterator<Item = Event>, path: &str) -> Value {
+pub(crate) async fn read_after(app: &TestApp, events: impl IntoIterator<Item = Event>, path: &str) -> Value {
     let as_of = app.apply_events("premiere", events).await;
     app.get_after(&format!("{PREMIERE_PATH}{path}"), &as_of).await
 }
@@ -45,8 +45,8 @@ async fn reserved_wheelchair_spaces_are_left_but_not_available() {
     assert_eq!(
         venues["venues"],
         json!([
-            {"venue": "Jeju", "region": null, "seats_left": 14, "available": 12},
-            {"venue": "Seoul", "region": "Capital", "seats_left": 1, "available": 0},
+            {"venue": "Jeju", "region": null, "seats_left": 14, "available": 12, "set_aside": 0},
+            {"venue": "Seoul", "region": "Capital", "seats_left": 1, "available": 0, "set_aside": 0},
         ])
     );
 
@@ -75,7 +75,10 @@ async fn one_venue_is_found_in_any_spelling_and_lists_its_halls() {
 
     let jeju = read_after(&app, [], "/venues?venue=je%20ju").await;
     assert_eq!(jeju["venues"].as_array().unwrap().len(), 1, "{jeju}");
-    assert_eq!(jeju["venues"][0]["halls"], json!([{"hall": "Hall", "seats_left": 14, "available": 12}]));
+    assert_eq!(
+        jeju["venues"][0]["halls"],
+        json!([{"hall": "Hall", "seats_left": 14, "available": 12, "set_aside": 0}])
+    );
 
     let unknown = read_after(&app, [], "/venues?venue=Busan").await;
     assert_eq!((&unknown["venues"], &unknown["wide"]), (&json!([]), &json!(true)));

@@ -55,9 +55,10 @@ fn summary_and_data(kind: WebhookKind, components: &mut Components) -> (&'static
         WebhookKind::RefundDue => ("A payment could not be booked", register::<RefundDueData>(components)),
         WebhookKind::RefundPaid => ("A refund was marked as paid", register::<RefundPaidData>(components)),
         WebhookKind::ShowingChanged => ("A showing was changed", register::<ShowingChangedData>(components)),
-        WebhookKind::VisitorAdmitted => {
-            ("A visitor on the waitlist was admitted", register::<VisitorAdmittedData>(components))
-        }
+        WebhookKind::VisitorAdmitted => (
+            "A visitor on the waitlist, or waiting for a venue, was admitted",
+            register::<VisitorAdmittedData>(components),
+        ),
     }
 }
 

@@ -24,8 +24,8 @@ use super::super::counts::SeatStateCounts;
 use super::super::hall::Hall;
 use super::super::seat_history::ends_inference;
 use super::super::{
-    BookingEdit, BookingView, Change, HoldView, MAX_STAFF_ACTIONS, Refund, SeatHistoryEntry, SettlementView,
-    StaffAction,
+    BookingEdit, BookingView, Change, HoldView, MAX_STAFF_ACTIONS, Refund, SeatCounts, SeatHistoryEntry,
+    SettlementView, StaffAction,
 };
 use super::by_showing::ShowingIndex;
 use super::directory::DirectoryPart;
@@ -67,11 +67,18 @@ impl BookingSummary {
     }
 }
 
-/// A showing and its number of seats in each state.
+/// A showing and its seat counts.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct ShowingSummary {
     pub(super) showing: Showing,
-    pub(super) counts: SeatStateCounts,
+    counts: SeatStateCounts,
+    pub(super) set_aside: u64,
+}
+
+impl ShowingSummary {
+    pub(super) fn seat_counts(&self) -> SeatCounts {
+        self.counts.with_set_aside(self.set_aside)
+    }
 }
 
 /// One opening's bookings.
@@ -197,6 +204,9 @@ impl Bookings {
                         |seat: &&SeatId| shown.is_some_and(|(_, hall)| hall.index_of(seat).is_none());
                     seats.iter().find(missing).map_or(Ok(()), |seat| require_present(false, seat))?;
                 }
+                Change::SetAside(showing, _) => {
+                    require_present(self.seats_and_hall(showing).is_some(), showing)?
+                }
                 Change::Hold(hold) => require_absent(self.holds.contains_key(&hold.hold), &hold.hold)?,
                 Change::HoldEdit(hold, _) => {
                     require_present(self.holds.contains_key(hold) || is_held(hold), hold)?;
@@ -253,6 +263,7 @@ impl Bookings {
             Change::Halls(changes) => self.change_halls(changes),
             Change::Name(stated, at) => self.brief.shown_names.push((offset, at, stated)),
             Change::Seats { showing, seats, step } => self.set_seats(&showing, seats, step, bumped),
+            Change::SetAside(showing, change) => self.change_set_aside(&showing, change),
             Change::Hold(hold) => self.holds.insert(hold.hold, hold),
             Change::HoldEdit(hold, edit) => self.change_hold(hold, |existing| edit.apply(existing)),
             Change::Booking(booking) => {
@@ -308,7 +319,7 @@ impl Bookings {
         if let Some(index) = self.brief.index.get_mut() {
             index.insert(showing.showing.clone(), self.seats.len());
         }
-        self.brief.showings.push(ShowingSummary { showing, counts: house.hall.counts() });
+        self.brief.showings.push(ShowingSummary { showing, counts: house.hall.counts(), set_aside: 0 });
         self.seats.push(Arc::default());
     }
 
@@ -352,6 +363,14 @@ impl Bookings {
             bumped.push(showing.clone());
         }
         existing.set_states(&house.hall, seats, step, &mut shown.counts);
+    }
+
+    fn change_set_aside(&mut self, showing: &ShowingId, change: i64) {
+        let Some(at) = self.brief.index_of(showing) else { return };
+        let shown = &mut self.brief.showings[at];
+
+        shown.set_aside = shown.set_aside.saturating_add_signed(change);
+        Arc::make_mut(&mut self.seats[at]).version += 1;
     }
 
     fn change_hold(&mut self, hold: HoldId, change: impl FnOnce(&mut HoldView)) {

@@ -121,7 +121,7 @@ pub(super) fn changed_seats_from_row(row: &PgRow) -> Result<Vec<SeatView>, sqlx:
 fn counts(row: &PgRow) -> Result<(ShowingId, SeatCounts), sqlx::Error> {
     let count = |column| row.try_get(column).map(from_bigint);
     let counts = SeatStateCounts([count("free")?, count("held")?, count("booked")?, count("blocked")?]);
-    Ok((decode_id(ShowingId::new(row.try_get("showing")?))?, counts.to_map()))
+    Ok((decode_id(ShowingId::new(row.try_get("showing")?))?, counts.with_set_aside(count("set_aside")?)))
 }
 
 #[async_trait]
@@ -165,7 +165,7 @@ impl BookingReader for PostgresBookings {
         showing: &ShowingId,
     ) -> Result<AsOf<Option<SeatMap>>, ViewError> {
         let query = with_checkpoint!(
-            "SELECT true AS found, plan, showings.version, hall_version, plans.seats, plans.first, changes.*
+            "SELECT true AS found, plan, showings.version, set_aside, hall_version, plans.seats, plans.first, changes.*
              FROM showings JOIN plans USING (opening, plan) CROSS JOIN (
                  SELECT array_agg(seat) AS changed, array_agg(state) AS states, array_agg(version) AS versions
                  FROM changed_seats WHERE opening = $2 AND showing = $3
@@ -188,6 +188,7 @@ impl BookingReader for PostgresBookings {
             Ok(Some(SeatMap {
                 plan: plan_from_row(row)?,
                 version: from_bigint(row.try_get("version")?),
+                set_aside: from_bigint(row.try_get("set_aside")?),
                 seats,
             }))
         })
@@ -202,7 +203,7 @@ impl BookingReader for PostgresBookings {
     ) -> Result<AsOf<Option<SeatChanges>>, ViewError> {
         // The last condition of the subquery avoids scanning the seats when the showing has not changed.
         let query = with_checkpoint!(
-            "SELECT true AS found, plan, showings.version, hall_version > $4 AS is_new_hall, changes.*
+            "SELECT true AS found, plan, showings.version, set_aside, hall_version > $4 AS is_new_hall, changes.*
              FROM showings CROSS JOIN LATERAL (
                  SELECT array_agg(seat) AS changed, array_agg(state) AS states, array_agg(version) AS versions
                  FROM changed_seats WHERE opening = $2 AND showing = $3 AND version > $4 AND showings.version > $4
@@ -214,7 +215,8 @@ impl BookingReader for PostgresBookings {
 
         let is_new_hall = rows.value.first().map(|row| row.try_get("is_new_hall")).transpose();
         if is_new_hall.map_err(view_error)? == Some(true) {
-            let whole = |SeatMap { plan, version, seats }| SeatChanges { plan, version, seats };
+            let whole =
+                |SeatMap { plan, version, set_aside, seats }| SeatChanges { plan, version, set_aside, seats };
             return Ok(self.seats(opening, partition, showing).await?.map(|map| map.map(whole)));
         }
 
@@ -225,6 +227,7 @@ impl BookingReader for PostgresBookings {
             Ok(Some(SeatChanges {
                 plan: plan_from_row(row)?,
                 version: from_bigint(row.try_get("version")?),
+                set_aside: from_bigint(row.try_get("set_aside")?),
                 seats,
             }))
         })
@@ -236,7 +239,7 @@ impl BookingReader for PostgresBookings {
         partition: Partition,
     ) -> Result<AsOf<BTreeMap<ShowingId, SeatCounts>>, ViewError> {
         let query = with_checkpoint!(
-            "SELECT true AS found, showing, free, held, booked, blocked FROM showings WHERE opening = $2"
+            "SELECT true AS found, showing, free, held, booked, blocked, set_aside FROM showings WHERE opening = $2"
         );
         let rows = self.fetch(query.bind(partition.cast_signed()).bind(opening.as_str())).await?;
         decode_rows(rows, |rows| rows.iter().map(counts).collect())
@@ -251,7 +254,8 @@ impl BookingReader for PostgresBookings {
         // `LIMIT 1` makes Postgres look up each showing by index, even without statistics for a new opening.
         let query = with_checkpoint!(
             "SELECT true AS found, counted.* FROM UNNEST($3::text[]) AS asked (id), LATERAL (
-                 SELECT showing, free, held, booked, blocked FROM showings WHERE opening = $2 AND showing = id LIMIT 1
+                 SELECT showing, free, held, booked, blocked, set_aside
+                 FROM showings WHERE opening = $2 AND showing = id LIMIT 1
              ) AS counted"
         );
         let showings: Vec<&str> = showings.iter().map(ShowingId::as_str).collect();

@@ -117,10 +117,10 @@ WITH changed AS (
     FROM changed GROUP BY opening, showing
 )
 UPDATE showings
-SET version = risen.version,
+SET version = risen.version, set_aside = greatest(showings.set_aside + risen.set_aside_change, 0),
     free = showings.free + COALESCE(more.free, 0), held = showings.held + COALESCE(more.held, 0),
     booked = showings.booked + COALESCE(more.booked, 0), blocked = showings.blocked + COALESCE(more.blocked, 0)
-FROM UNNEST($7::text[], $8::text[], $9::bigint[]) AS risen (opening, showing, version)
+FROM UNNEST($7::text[], $8::text[], $9::bigint[], $10::bigint[]) AS risen (opening, showing, version, set_aside_change)
 LEFT JOIN more USING (opening, showing)
 WHERE showings.opening = risen.opening AND showings.showing = risen.showing";
 
@@ -167,6 +167,7 @@ pub(super) async fn update_seats(
     let update = sqlx::query(UPDATE_SEATS_SQL).bind(&openings[..]).bind(&showings[..]).bind(&seats[..]);
     let update = update.bind(&first[..]).bind(&states[..]).bind(&versions[..]);
     let update = update.bind(&of_openings[..]).bind(&of_showings[..]).bind(&new_versions[..]);
+    let update = update.bind(Vec::from_iter(rows.values().map(|changed| changed.set_aside_change)));
     require_row_count(update.execute(connection).await?.rows_affected(), rows.len(), "showing")
 }
 

@@ -46,6 +46,8 @@ pub(super) async fn write_rows(
     }
     if !rows.seats.is_empty() {
         seats::update_seats(connection, halls, &rows.seats).await?;
+    }
+    if !rows.seat_history.is_empty() {
         seats::add_seat_history(connection, &rows.seat_history).await?;
     }
 

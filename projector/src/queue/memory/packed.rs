@@ -16,6 +16,8 @@ const TICKET_BYTES: usize = 32;
 const TICKETS_PER_BLOCK: usize = 1_024;
 /// Size of a packed ticket with its state, number, deadline and latest history link.
 const TICKET_ENTRY_BYTES: usize = TICKET_BYTES + 1 + 4 + 8 + 8 + 4;
+/// The bit of the state's byte that stores [`TicketEntry::is_for_venue`].
+const VENUE_FLAG: u8 = 0x80;
 
 struct ByteBlock<'a>(&'a [u8]);
 
@@ -80,17 +82,19 @@ pub(super) mod entries {
         entries: &CowMap<Ticket, TicketEntry>,
         serializer: S,
     ) -> Result<S::Ok, S::Error> {
-        let pack =
-            |(ticket, TicketEntry { state, number, deadline, history_head }): &(Ticket, TicketEntry),
-             bytes: &mut Vec<u8>| {
-                bytes.extend(ticket.0);
-                bytes
-                    .extend(TICKET_STATES_BY_CODE.iter().position(|known| known == state).map(|at| at as u8));
-                bytes.extend(number.to_le_bytes());
-                bytes.extend(deadline.at.0.to_le_bytes());
-                bytes.extend(deadline.given.to_le_bytes());
-                bytes.extend(history_head.to_le_bytes());
-            };
+        let pack = |(ticket, TicketEntry { state, is_for_venue, number, deadline, history_head }): &(
+            Ticket,
+            TicketEntry,
+        ),
+                    bytes: &mut Vec<u8>| {
+            bytes.extend(ticket.0);
+            let code = TICKET_STATES_BY_CODE.iter().position(|known| known == state);
+            bytes.extend(code.map(|code| code as u8 | if *is_for_venue { VENUE_FLAG } else { 0 }));
+            bytes.extend(number.to_le_bytes());
+            bytes.extend(deadline.at.0.to_le_bytes());
+            bytes.extend(deadline.given.to_le_bytes());
+            bytes.extend(history_head.to_le_bytes());
+        };
         write_blocks(entries.chunks(), pack, serializer)
     }
 
@@ -114,9 +118,10 @@ pub(super) mod entries {
         let (given, history_head) = rest.split_first_chunk()?;
         let at = Timestamp(i64::from_le_bytes(*at));
         let deadline = Deadline { at, given: u64::from_le_bytes(*given) };
-        let state = *TICKET_STATES_BY_CODE.get(usize::from(*state))?;
+        let is_for_venue = state & VENUE_FLAG != 0;
+        let state = *TICKET_STATES_BY_CODE.get(usize::from(state & !VENUE_FLAG))?;
         let number = u32::from_le_bytes(*number);
         let history_head = u32::from_le_bytes(history_head.try_into().ok()?);
-        Some((Ticket(*ticket), TicketEntry { state, number, deadline, history_head }))
+        Some((Ticket(*ticket), TicketEntry { state, is_for_venue, number, deadline, history_head }))
     }
 }

@@ -20,7 +20,7 @@ use super::packed;
 use crate::history::{FunnelStage, FunnelTracker};
 use crate::memory_store::cow_map::CowMap;
 use crate::memory_store::{MemoryView, OpeningView};
-use crate::queue::change::QueueChangeError;
+use crate::queue::change::{QueueChangeError, ticket_change};
 use crate::store::{Batch, Deadline, PositionedEvent, StoreError};
 
 /// The stored state of one queue ticket.
@@ -28,11 +28,19 @@ use crate::store::{Batch, Deadline, PositionedEvent, StoreError};
 pub(super) struct TicketEntry {
     /// The ticket's state. After the draw, it remains `Lobby` until the ticket's next change.
     pub(super) state: TicketState,
+    /// See [`TicketChange::is_for_venue`].
+    pub(super) is_for_venue: bool,
     /// The queue number, or 0 for none. Drawn numbers are stored here before they are published.
     pub(super) number: u32,
     pub(super) deadline: Deadline,
     /// The id of the `HistoryIndex` entry for the ticket's latest event.
     pub(super) history_head: u32,
+}
+
+impl TicketEntry {
+    fn is_called(&self) -> bool {
+        self.is_for_venue && self.state == TicketState::Admitted
+    }
 }
 
 /// An opening's status and hall changes, which stay in memory when its tickets are evicted.
@@ -242,15 +250,8 @@ impl Queue {
     }
 
     fn assign_number(&mut self, ticket: &Ticket, number: u32) {
-        if let Some(TicketEntry { state, .. }) = self.tickets.get(ticket).copied() {
-            let unchanged = TicketChange {
-                ticket: *ticket,
-                state,
-                number: None,
-                deadline: None,
-                joins: false,
-                moved_from: None,
-            };
+        if let Some(TicketEntry { state, is_for_venue, .. }) = self.tickets.get(ticket).copied() {
+            let unchanged = TicketChange { is_for_venue, ..ticket_change(*ticket, state) };
             self.apply_ticket_change(TicketChange { number: Some(number), ..unchanged });
         }
     }
@@ -266,18 +267,25 @@ impl Queue {
         if state == TicketState::Waiting {
             self.present.insert(number);
         }
+
         let history_head = old.map_or(0, |old| old.history_head);
         let mut deadline = step.deadline.or(old.map(|old| old.deadline));
+        let mut is_for_venue =
+            step.is_for_venue || (state == TicketState::Left && old.is_some_and(|old| old.is_for_venue));
         if let Some(from) = step.moved_from {
             self.moved_from.insert(step.ticket, from);
             self.moved_to.insert(from, step.ticket);
             self.moved_to.remove(&step.ticket);
-            deadline = self.tickets.get(&from).map(|from| from.deadline);
+
+            let from = self.tickets.get(&from);
+            deadline = from.map(|from| from.deadline);
+            is_for_venue |= state == TicketState::Admitted && from.is_some_and(|from| from.is_for_venue);
         }
-        self.tickets.insert(
-            step.ticket,
-            TicketEntry { state, number, deadline: deadline.unwrap_or_default(), history_head },
-        );
+
+        let entry =
+            TicketEntry { state, is_for_venue, number, deadline: deadline.unwrap_or_default(), history_head };
+        self.brief.status.called += u32::from(entry.is_called());
+        self.tickets.insert(step.ticket, entry);
     }
 
     fn uncount_old_state(&mut self, old: TicketEntry) {
@@ -290,6 +298,7 @@ impl Queue {
         if old.state == TicketState::Waiting {
             self.present.remove(old.number);
         }
+        self.brief.status.called -= u32::from(old.is_called());
     }
 
     pub(super) fn ticket_view(&self, ticket: &Ticket) -> Option<TicketView> {
@@ -300,6 +309,7 @@ impl Queue {
         let timed = matches!(entry.state, TicketState::Admitted | TicketState::Inside);
         Some(TicketView {
             state: entry.state,
+            waits_for_venue: entry.is_for_venue && entry.state == TicketState::Away,
             number,
             ahead: number.filter(|_| has_position).map(|number| self.present.below(number)),
             deadline: timed.then_some(entry.deadline),

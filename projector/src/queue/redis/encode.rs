@@ -173,7 +173,8 @@ impl<'a> ChangeGroup<'a> {
         let packed = &mut self.packed_ticket_changes;
         packed.push(kind);
         packed.extend(step.ticket.0);
-        packed.push(encode_state(step.state));
+        let state = encode_state(step.state);
+        packed.push(if step.is_for_venue { state.to_ascii_lowercase() } else { state });
         packed.extend(step.number.unwrap_or(0).to_be_bytes());
         if let Some(from) = step.moved_from {
             packed.extend(from.0);
@@ -254,6 +255,7 @@ impl<'a> ChangeGroup<'a> {
                 self.status_arguments.push("A".to_owned());
                 self.status_arguments.extend(numbers.map(|number| number.to_string()));
             }
+            StatusPatch::Called(count) => self.increment_counter("admitted", *count),
             StatusPatch::Joined { bucket } => *self.joins_by_bucket.entry(*bucket).or_default() += 1,
             StatusPatch::Entered => self.increment_counter("entered", 1),
             StatusPatch::Missed(count) => self.increment_counter("missed", *count),

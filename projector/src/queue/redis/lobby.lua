@@ -1,3 +1,9 @@
+-- Byte 2 of a ticket's entry is a digit, the sum of these flags. See `TicketChange::is_for_venue` for the last.
+local MOVED_FROM, MOVED_TO, FOR_VENUE = 1, 2, 4
+
+-- Returns `flag` if the entry has it, and otherwise 0.
+local function flag_of(entry, flag) return bit.band(string.byte(entry, 2), flag) end
+
 -- Bytes 3 to 6 of a ticket's entry hold its queue number (0: none). If the highest bit is set, they hold a lobby index
 -- instead: the ticket's index in the list of lobby joins, and in the list of drawn numbers.
 local LOBBY_INDEX_FLAG = 2147483648

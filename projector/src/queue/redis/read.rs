@@ -113,6 +113,7 @@ fn status(
         admits_since: parse_status_field(fields, "admits_since")?,
         draw: parse_status_field(fields, "draw")?,
         counts: fields.iter().filter_map(count).collect(),
+        called: parse_status_field(fields, "called")?,
         totals: VisitorTotals {
             joined: parse_status_field(fields, "joined")?,
             admitted: parse_status_field(fields, "admitted")?,

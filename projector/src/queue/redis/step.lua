@@ -36,6 +36,8 @@ local next_lobby_index = redis.call('STRLEN', lobby) / 32
 local NO_NUMBER = '\0\0\0\0'
 local sub, byte = string.sub, string.byte
 
+local function digit(number) return string.char(48 + number) end
+
 local function decode_number(bytes)
   local a, b, c, d = byte(bytes, 1, 4)
   return ((a * 256 + b) * 256 + c) * 256 + d
@@ -50,6 +52,7 @@ local function normalise_state(state, bytes)
 end
 
 -- Unpack the ticket changes. Each has a kind, a ticket id, a state, a number and kind-specific extra bytes.
+-- A state in lower case sets the flag FOR_VENUE.
 local kinds, ticket_ids, states, numbers, extras, unique_ids, entries = {}, {}, {}, {}, {}, {}, {}
 local packed, cursor, n = is_archived and '' or ARGV[5], 1, 0
 local extra_bytes = { n = 0, o = 0, d = 16, m = 32 }
@@ -77,17 +80,21 @@ end
 
 -- Validate and compute everything before the first write, because Redis does not roll back a failed script.
 local count_changes, is_waiting, lobby_joins, from_pairs, to_pairs, moved_to_deletions = {}, {}, {}, {}, {}, {}
+local called_change = 0
 for i = 1, n do
-  local kind, ticket_id, state, bytes = kinds[i], ticket_ids[i], states[i], numbers[i]
+  local kind, ticket_id, state, bytes = kinds[i], ticket_ids[i], string.upper(states[i]), numbers[i]
   local old = entries[ticket_id]
-  local flags, deadline = '0', ''
+  local move_flags, deadline = 0, ''
+  local venue_flag = state == states[i] and 0 or FOR_VENUE
   if old then
     local old_bytes = sub(old, 3, 6)
     local old_state = normalise_state(sub(old, 1, 1), old_bytes)
     count_changes[old_state] = (count_changes[old_state] or 0) - 1
     if old_state == 'W' then is_waiting[old_bytes] = false end
     if bytes == NO_NUMBER then bytes = old_bytes end
-    flags, deadline = sub(old, 2, 2), sub(old, 7)
+    if old_state == 'N' and flag_of(old, FOR_VENUE) > 0 then called_change = called_change - 1 end
+    if state == 'G' then venue_flag = flag_of(old, FOR_VENUE) end
+    move_flags, deadline = flag_of(old, MOVED_FROM + MOVED_TO), sub(old, 7)
   elseif kind == 'o' or kind == 'd' then
     return 'POISON there is no such ticket'
   elseif bytes == NO_NUMBER and lobby_is_open then
@@ -109,8 +116,9 @@ for i = 1, n do
       bytes = from_bytes
       if redis.call('GETRANGE', lobby, 32 * lobby_index, 32 * lobby_index + 31) ~= from then from_bytes = NO_NUMBER end
     end
-    entries[from] = sub(entry, 1, 1) .. (byte(entry, 2) % 2 == 1 and '3' or '2') .. from_bytes .. deadline
-    flags = '1'
+    if state == 'N' then venue_flag = flag_of(entry, FOR_VENUE) end
+    entries[from] = sub(entry, 1, 1) .. digit(flag_of(entry, MOVED_FROM) + MOVED_TO) .. from_bytes .. deadline
+    move_flags = MOVED_FROM
     from_pairs[#from_pairs + 1] = ticket_id
     from_pairs[#from_pairs + 1] = from
     to_pairs[from], to_pairs[ticket_id] = ticket_id, nil
@@ -119,7 +127,8 @@ for i = 1, n do
   state = normalise_state(state, bytes)
   count_changes[state] = (count_changes[state] or 0) + 1
   if state == 'W' then is_waiting[bytes] = true end
-  entries[ticket_id] = state .. flags .. bytes .. deadline
+  if state == 'N' and venue_flag > 0 then called_change = called_change + 1 end
+  entries[ticket_id] = state .. digit(move_flags + venue_flag) .. bytes .. deadline
 end
 
 local field_values, absent_removals, absent_additions, moved_to_values, state_ops = {}, {}, {}, {}, {}
@@ -128,7 +137,7 @@ for i = 1, #unique_ids do
   field_values[2 * i - 1], field_values[2 * i] = ticket_id, entry
   local lobby_index, n = lobby_index_of(entry, 3), #state_ops
   -- After the lobby closes, a transferred place shows the state of its new ticket, so skip the old one.
-  if lobby_index and (lobby_is_open or byte(entry, 2) < 50) then
+  if lobby_index and (lobby_is_open or flag_of(entry, MOVED_TO) == 0) then
     state_ops[n + 1], state_ops[n + 2], state_ops[n + 3], state_ops[n + 4] =
       'SET', 'u8', '#' .. lobby_index, byte(entry)
   end
@@ -156,6 +165,7 @@ call_in_chunks('HSET', moved_to, moved_to_values)
 for state, change in pairs(count_changes) do
   if change ~= 0 then redis.call('HINCRBY', status, 'n:' .. state, change) end
 end
+if called_change ~= 0 then redis.call('HINCRBY', status, 'called', called_change) end
 local has_unsettled = is_archived and #departed > 0
 if departed then
   call_in_chunks('HSET', departures, departed)

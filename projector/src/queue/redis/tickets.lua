@@ -2,10 +2,11 @@
 -- KEYS: the opening's status, tickets, absent, numbers, moved-from, moved-to, departures.
 -- ARGV: the ticket ids.
 -- Returns { log position, checkpoint, checkpoint at archiving (false if not archived), results }.
--- There is one result per ticket: false if it is unknown, or { state, number, ahead, deadline, from, to }.
+-- There is one result per ticket: false if it is unknown, or { state, number, ahead, deadline, from, to, venue }.
 --   number: 0 if it has none.
 --   ahead: the count of present visitors ahead, or -1 if it is not in the drawn queue.
 --   from, to: the tickets that its place was moved from and to; each is '' if there is none.
+--   venue: above 0 if it has the flag FOR_VENUE.
 -- For an archived opening, a result is the ticket's final state if it left or was removed after archiving, or false.
 local status, tickets, absent, numbers, moved_from, moved_to, departures = unpack(KEYS)
 local fields = redis.call('HMGET', status, 'position', 'place', 'drawn', 'archived')
@@ -15,7 +16,7 @@ local sub, byte = string.sub, string.byte
 
 local function describe_ticket(ticket, entry, number)
   if not entry then return false end
-  local state, flags = sub(entry, 1, 1), byte(entry, 2) - 48
+  local state = sub(entry, 1, 1)
   if lobby_index_of(entry, 3) then
     number = number or 0
   else
@@ -28,9 +29,9 @@ local function describe_ticket(ticket, entry, number)
     ahead = number - 1 - redis.call('ZCOUNT', absent, '-inf', '(' .. number)
   end
   local from, to = '', ''
-  if flags % 2 == 1 then from = redis.call('HGET', moved_from, ticket) or '' end
-  if flags >= 2 then to = redis.call('HGET', moved_to, ticket) or '' end
-  return { state, number, ahead, sub(entry, 7), from, to }
+  if flag_of(entry, MOVED_FROM) > 0 then from = redis.call('HGET', moved_from, ticket) or '' end
+  if flag_of(entry, MOVED_TO) > 0 then to = redis.call('HGET', moved_to, ticket) or '' end
+  return { state, number, ahead, sub(entry, 7), from, to, flag_of(entry, FOR_VENUE) }
 end
 
 local found = redis.call('HMGET', tickets, unpack(ARGV))

@@ -129,20 +129,21 @@ impl RedisQueues {
 }
 
 /// One ticket's fields in the script's response.
-type RawTicket = (String, u32, i64, Vec<u8>, Vec<u8>, Vec<u8>);
+type RawTicket = (String, u32, i64, Vec<u8>, Vec<u8>, Vec<u8>, u8);
 
 fn decode_ticket_view(found: Value) -> Result<Option<TicketView>, ViewError> {
     if found == Value::Nil {
         return Ok(None);
     }
     let unreadable = |_| corrupt_view_error("the reply for a ticket is unreadable");
-    let (state, number, ahead, deadline, from, to): RawTicket =
+    let (state, number, ahead, deadline, from, to, venue_flag): RawTicket =
         from_redis_value(found).map_err(unreadable)?;
     let state = state.bytes().next().and_then(encode::decode_state);
     let state = state.ok_or_else(|| corrupt_view_error("a ticket's state is unknown"))?;
     let timed = matches!(state, TicketState::Admitted | TicketState::Inside);
     Ok(Some(TicketView {
         state,
+        waits_for_venue: venue_flag > 0 && state == TicketState::Away,
         number: (number > 0).then_some(number),
         ahead: u32::try_from(ahead).ok(),
         deadline: timed.then(|| encode::decode_deadline(&deadline).unwrap_or_default()),

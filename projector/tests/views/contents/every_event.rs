@@ -15,6 +15,7 @@ use uuid::Uuid;
 use crate::contents::many_showings::showings_changed;
 use crate::contents::shown_names::renamed;
 use crate::contents::staff;
+use crate::contents::venue_waits::{call_ended, called, wait_started, wait_stopped};
 use crate::storage::resumed::log_with_records;
 use crate::support::fixtures::*;
 use crate::support::history::{LogEntry, records};
@@ -128,6 +129,10 @@ pub(crate) fn every_event() -> (Vec<LogEntry>, Ticket) {
         }
         .into(),
         VisitorsRequeued { at: at(69), waiting: vec![], waitlisted: vec![BEN], skipped: true }.into(),
+        wait_started(BEN, 1),
+        called(BEN, 1),
+        call_ended(BEN, 1, CallOutcome::Declined),
+        wait_stopped(BEN, 1),
         VisitorsAdmitted {
             at: at(70),
             admission: None,

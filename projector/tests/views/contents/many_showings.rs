@@ -202,7 +202,10 @@ async fn every_store_applies_the_largest_additions_changes_and_moves() {
     let showings = postgres.showings(&opening(), PARTITION).await.unwrap();
     assert!(showings == memory.bookings.showings(&opening(), PARTITION).await.unwrap());
     let counts = postgres.counts(&opening(), PARTITION).await.unwrap().value;
-    assert_eq!(counts.values().map(|counts| counts[&SeatState::Free]).sum::<u64>(), 11 * MAX_SHOWINGS as u64);
+    assert_eq!(
+        counts.values().map(|counts| counts.by_state[&SeatState::Free]).sum::<u64>(),
+        11 * MAX_SHOWINGS as u64
+    );
     let status = redis.queues().status(&opening(), PARTITION).await.unwrap();
     assert!(status == memory.queues.status(&opening(), PARTITION).await.unwrap());
     let free = query_json_rows(&database, "SELECT sum(free) AS free FROM analytics.showings_v2").await;

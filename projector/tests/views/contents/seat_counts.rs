@@ -50,7 +50,7 @@ async fn unchanged_seats_have_no_row_in_postgres() {
     let history = to_history(events_until_ann_holds());
     apply_history(&store, &history[..1], 1).await;
     let counts = store.counts(&opening(), PARTITION).await.unwrap().value;
-    let free: Vec<u64> = counts.values().map(|counts| counts[&SeatState::Free]).collect();
+    let free: Vec<u64> = counts.values().map(|counts| counts.by_state[&SeatState::Free]).collect();
     assert_eq!((free, rows().await), (vec![11, 11], Vec::new()), "free seats must be counted without rows");
     apply_remaining(&store, &history).await;
     assert_eq!(rows().await, ["A1", "A2"]);

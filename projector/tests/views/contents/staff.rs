@@ -230,8 +230,8 @@ async fn analytics_seat_counts_are_correct_after_hall_changes_and_a_booking_move
         views_after_history(&facts).await.bookings.counts(&opening(), PARTITION).await.unwrap().value;
     // Blocked seats: B4, D2 and A3 of the evening showing's 15; B4 and A2 of the matinee's 8.
     let (free, booked, blocked) = (SeatState::Free, SeatState::Booked, SeatState::Blocked);
-    assert_eq!(counts[&evening()], [(free, 10), (booked, 2), (blocked, 3)].into());
-    assert_eq!(counts[&matinee_showing()], [(free, 6), (blocked, 2)].into());
+    assert_eq!(counts[&evening()].by_state, [(free, 10), (booked, 2), (blocked, 3)].into());
+    assert_eq!(counts[&matinee_showing()].by_state, [(free, 6), (blocked, 2)].into());
     let database = PostgresDatabase::new().await;
     let query_numbers = async |query: &'static str| -> Vec<i64> {
         sqlx::query_scalar(query).fetch_all(&database.pool).await.unwrap()

@@ -95,6 +95,11 @@ fn random_histories_cover_all_common_event_types() {
         "GateChanged",
         "VisitorsRequeued",
         "TicketsAbandoned",
+        // `venue_waits` has random histories with these.
+        "VenueWaitStarted",
+        "VenueWaitStopped",
+        "VisitorsCalled",
+        "CallsEnded",
     ];
     let kinds = Event::TYPES.iter().map(|(kind, _)| *kind).filter(|kind| !kind.starts_with("Writer"));
     let wanted = kinds.chain(["a lobby of several", "a takeover", "a void record"]);
@@ -115,7 +120,7 @@ fn redis_queue_view_matches_memory_for_random_histories() {
     test_runner(seed_count(12, 64)).run(&(choices(250), batch_size_strategy()), case).unwrap();
 }
 
-async fn assert_redis_matches_memory(facts: &[LogEntry], sizes: &[usize]) {
+pub(crate) async fn assert_redis_matches_memory(facts: &[LogEntry], sizes: &[usize]) {
     let fixture = RedisFixture::new();
     let (memory, redis) = (MemoryQueues::new(1), fixture.queues());
     apply_in_batches(&memory, facts, &[7, 1]).await;

@@ -18,6 +18,7 @@ use usher_projector::store::Store;
 use usher_projector::view_rebuild::ViewRebuild;
 use usher_testing::RedisServer;
 
+use crate::contents::venue_waits::wait_started;
 use crate::storage::resumed::log_with_records;
 use crate::support::fixtures::*;
 use crate::support::harness::{WAIT, start_projections, wait_until_caught_up};
@@ -305,6 +306,21 @@ async fn visitors_who_leave_an_archived_queue_change_its_positions_and_counts_wi
         assert!(!deployment.has_tickets_in_redis("premiere"));
         deployment.archive_and_verify().await;
     }
+    deployment.postgres.remove().await;
+}
+
+#[tokio::test]
+async fn a_visitor_who_waited_for_a_venue_still_does_in_the_archive_until_they_leave() {
+    let last_events = vec![visitor_admitted(MOVED, 4, 65), wait_started(MOVED, 4), closed()];
+    let history = sale_history("premiere", HOUR_S, last_events);
+    let mut deployment =
+        Deployment { history, redis: RedisFixture::new(), postgres: PostgresDatabase::new().await };
+    deployment.archive_and_verify().await;
+    let archived = deployment.queues().ticket(&opening(), PARTITION, &MOVED).await.unwrap();
+    assert!(archived.value.unwrap().waits_for_venue);
+
+    deployment.history.extend(to_history([left(MOVED)]));
+    deployment.archive_and_verify().await;
     deployment.postgres.remove().await;
 }
 

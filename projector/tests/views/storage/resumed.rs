@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use proptest::prelude::*;
-use usher_events::event::OpeningClosed;
+use usher_events::event::{CallOutcome, OpeningClosed};
 use usher_log::Log;
 use usher_log::record::{Offset, StoredRecord};
 use usher_projector::booking::memory::MemoryBookings;
@@ -17,6 +17,7 @@ use usher_testing::seed_count;
 
 use crate::contents::every_event::every_event;
 use crate::contents::store_equivalence::{choices, deterministic_runner, runtime};
+use crate::contents::venue_waits::{ann_waits_and, call_ended, called};
 use crate::storage::eviction::close_openings_at;
 use crate::support::fixtures::*;
 use crate::support::harness::{RecordedDeadLetters, TempLog, WAIT, start_projections};
@@ -122,6 +123,25 @@ fn view_resumes_from_a_snapshot_at_any_position_with_the_same_results() {
     };
     let stops = prop::collection::vec(any::<prop::sample::Index>(), 1..4);
     deterministic_runner(seed_count(8, 24)).run(&(choices(200), 0usize..100, stops), case).unwrap();
+}
+
+#[tokio::test]
+async fn a_wait_for_a_venue_and_a_call_survive_snapshots() {
+    let facts = ann_waits_and([called(ANN, 1), call_ended(ANN, 1, CallOutcome::Declined)]);
+    let records = records(&facts);
+    let log = log_with_records(&records).await;
+    let directory = tempfile::tempdir().unwrap();
+
+    for applied in records.len() - 2..=records.len() {
+        let (fixture, _) = SnapshotFixture::start(&log, directory.path()).await;
+        fixture.apply_new_records(&records[..applied]).await;
+        fixture.stop().await;
+
+        let (fixture, start_positions) = SnapshotFixture::start(&log, directory.path()).await;
+        assert_eq!(start_positions, [applied as Offset; 2]);
+        // The log's first record is a takeover.
+        fixture.assert_matches_full_replay(&facts[..applied - 1]).await;
+    }
 }
 
 #[tokio::test]

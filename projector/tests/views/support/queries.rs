@@ -237,9 +237,9 @@ pub(crate) async fn assert_seat_counts_match_map(view: &dyn BookingReader, openi
     let mut by_showing = BTreeMap::new();
     for Showing { showing, .. } in view.showings(opening, PARTITION).await.unwrap().value {
         let map = view.seats(opening, PARTITION, &showing).await.unwrap().value.unwrap();
-        let mut counts = SeatCounts::new();
+        let mut counts = SeatCounts { set_aside: map.set_aside, ..SeatCounts::default() };
         for seat in map.seats {
-            *counts.entry(seat.state).or_default() += 1;
+            *counts.by_state.entry(seat.state).or_default() += 1;
         }
         by_showing.insert(showing, counts);
     }

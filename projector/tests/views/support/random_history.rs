@@ -2,6 +2,7 @@
 
 pub(crate) mod box_office;
 mod exchanges;
+pub(crate) mod venue_waits;
 
 use std::collections::BTreeMap;
 
@@ -351,6 +352,14 @@ impl HistoryGenerator {
         if state.is_final() || state == TicketState::Inside {
             return;
         }
+
+        // Joining again shows that the person is present, but does not end a wait for a venue.
+        let state = match state {
+            TicketState::Waiting if self.openings[at].1.waits_for(&from).is_some() => TicketState::Away,
+            TicketState::Away if number.is_some() => TicketState::Waiting,
+            TicketState::Away => TicketState::Lobby,
+            state => state,
+        };
         self.id_counter += 1;
         let to = visitor(1_000 + u32::try_from(self.id_counter).unwrap());
         let moved = TicketMoved { at: self.now, from, to, number, state, subject: Hash::default() };

@@ -19,6 +19,7 @@ use usher_projector::webhooks::{DeliveryFailure, Dispatcher, Message, Outbox, Re
 use crate::contents::every_event::every_event;
 use crate::contents::many_showings::showings_changed;
 use crate::contents::shown_names::renamed;
+use crate::contents::venue_waits::{ann_waits_and, called};
 use crate::support::fixtures::*;
 use crate::support::harness::WAIT;
 use crate::support::history::{LogEntry, PARTITION};
@@ -150,6 +151,24 @@ async fn an_import_reports_each_changed_showing_with_the_names_of_that_time() {
             json!(["0001", "evening", "Gangnam", "Station", "IMAX", true]),
             json!(["0002", "matinee", null, null, null, null])
         ]
+    );
+}
+
+#[tokio::test]
+async fn a_call_tells_the_shop_the_venue_with_its_name_the_showing_and_the_seats() {
+    let history = ann_waits_and([renamed(69, Some("Gangnam"), None, "Station"), called(ANN, 1)]);
+    let view = Arc::new(views_after_history(&history).await.bookings);
+    let delivery = Delivery::new(&history, 0).await.start(view, LONG_WAIT);
+
+    let first = async || delivery.shop.request_bodies.lock().unwrap().first().cloned().ok_or("none");
+    let body = WAIT.until("the webhook", first).await;
+    assert_eq!(body["type"], "visitor.admitted");
+    assert_eq!(
+        body["data"],
+        json!({
+            "opening": "premiere", "ticket": ANN, "number": 1, "enter_by": at(369).to_rfc3339(),
+            "venue": "Gangnam", "venue_name": "Station", "showing": "evening", "seats": 2,
+        })
     );
 }
 

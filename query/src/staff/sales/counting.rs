@@ -74,7 +74,7 @@ impl QueryState {
         // Skip the query for seat states if no seat is held or blocked and the plan blocks none, because every seat is
         // then either in a booking or free. Most showings of a long programme are in that state.
         let is_free_or_booked = |state: &SeatState| matches!(state, SeatState::Free | SeatState::Booked);
-        let do_bookings_suffice = states.is_some_and(|states| states.keys().all(is_free_or_booked))
+        let do_bookings_suffice = states.is_some_and(|states| states.by_state.keys().all(is_free_or_booked))
             && hall.details.initially_blocked().is_empty();
         let mut changed = Vec::new();
         if !do_bookings_suffice {

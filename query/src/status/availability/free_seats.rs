@@ -29,12 +29,17 @@ pub(crate) struct SeatCount {
     pub(crate) left: u64,
     /// Also without the seats that are reserved for wheelchair users.
     pub(crate) available: u64,
+    /// How many of the seats left are set aside for called visitors.
+    pub(crate) set_aside: u64,
 }
 
-impl std::ops::AddAssign for SeatCount {
-    fn add_assign(&mut self, other: Self) {
-        self.left += other.left;
-        self.available += other.available;
+impl SeatCount {
+    /// Adds a showing to a total. Its set-aside seats count only up to its available ones, so that a call to wheelchair
+    /// spaces does not hide another showing's seats.
+    pub(crate) fn add_showing(&mut self, showing: Self) {
+        self.left += showing.left;
+        self.available += showing.available;
+        self.set_aside += showing.set_aside.min(showing.available);
     }
 }
 
@@ -44,15 +49,22 @@ struct FreeSeats {
     ordinary: u64,
     wheelchair: u64,
     companion: u64,
+    set_aside: u64,
     /// The log position at which they were counted.
     position: Offset,
     counted_at: Instant,
 }
 
 impl FreeSeats {
-    fn new(kinds: impl Iterator<Item = Option<SeatKind>>, position: Offset) -> Self {
-        let mut free =
-            Self { ordinary: 0, wheelchair: 0, companion: 0, position, counted_at: Instant::now() };
+    fn new(kinds: impl Iterator<Item = Option<SeatKind>>, set_aside: u64, position: Offset) -> Self {
+        let mut free = Self {
+            ordinary: 0,
+            wheelchair: 0,
+            companion: 0,
+            set_aside,
+            position,
+            counted_at: Instant::now(),
+        };
 
         for kind in kinds {
             match kind {
@@ -69,8 +81,10 @@ impl FreeSeats {
         let now = Timestamp::now();
         let unless_reserved = |kind, count| if is_reserved(kind, policy, showing, now) { 0 } else { count };
 
+        let left = self.ordinary + self.wheelchair + self.companion;
         SeatCount {
-            left: self.ordinary + self.wheelchair + self.companion,
+            left,
+            set_aside: self.set_aside.min(left),
             available: self.ordinary
                 + unless_reserved(SeatKind::Wheelchair, self.wheelchair)
                 + unless_reserved(SeatKind::Companion, self.companion),
@@ -144,7 +158,8 @@ impl<'a> SeatCounter<'a> {
         }
 
         let Some(seats) = self.free_seats_by_kind(showing, free).await? else {
-            return Ok((SeatCount { left: free, available: free }, self.position));
+            let set_aside = self.halls.set_aside_in_showing(id);
+            return Ok((SeatCount { left: free, available: free, set_aside }, self.position));
         };
         self.cache.0.lock().insert(id.clone(), seats);
         Ok((seats.count(policy, showing), self.position))
@@ -167,15 +182,17 @@ impl<'a> SeatCounter<'a> {
         // Most of a chain's showings have sold nothing yet, and need no seat map.
         if free == plan.seat_count as u64 {
             let all_kinds = kinds.chain(std::iter::repeat(None)).take(plan.seat_count);
-            return Ok(Some(FreeSeats::new(all_kinds, position)));
+            let set_aside = self.halls.set_aside_in_showing(&showing.showing);
+            return Ok(Some(FreeSeats::new(all_kinds, set_aside, position)));
         }
 
         let seat_map =
             state.seats(opening, partition, &showing.showing, Freshness::at_least(position)).await?;
         let seats = seat_map.value.iter().flat_map(|seat_map| &seat_map.map.seats);
         let kinds = seats.filter(|seat| seat.state == SeatState::Free).map(|seat| kind_of(&seat.seat));
+        let set_aside = seat_map.value.as_ref().map_or(0, |seat_map| seat_map.map.set_aside);
 
         // Use the older position, because the seat map may be newer than `showing.released`.
-        Ok(Some(FreeSeats::new(kinds, seat_map.position.min(position))))
+        Ok(Some(FreeSeats::new(kinds, set_aside, seat_map.position.min(position))))
     }
 }

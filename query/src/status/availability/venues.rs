@@ -51,6 +51,8 @@ struct HallSeats<'a> {
     seats_left: u64,
     #[schema(example = 204)]
     available: u64,
+    #[schema(required = false, example = 4)]
+    set_aside: u64,
 }
 
 /// The seats left at one venue, over all its showings.
@@ -70,6 +72,9 @@ struct VenueSeats<'a> {
     /// The seats left that anybody may hold, without those that are reserved for wheelchair users.
     #[schema(example = 396)]
     available: u64,
+    /// How many of the available seats are set aside for called visitors. Subtract them for everybody else.
+    #[schema(required = false, example = 4)]
+    set_aside: u64,
     /// Only with `venue`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
@@ -124,11 +129,20 @@ impl Availability {
         venues
     }
 
-    /// The ids of the venues with no seat that anybody may hold.
+    /// The ids of the venues with no available seat.
     pub(crate) fn sold_out_venues(&self) -> Vec<String> {
+        self.venue_ids(|seats| seats.available == 0)
+    }
+
+    /// The ids of the venues with no available seat, apart from those that are set aside.
+    pub(crate) fn venues_without_seats_on_offer(&self) -> Vec<String> {
+        self.venue_ids(|seats| seats.available == seats.set_aside)
+    }
+
+    fn venue_ids(&self, matches: impl Fn(VenueSeats<'_>) -> bool) -> Vec<String> {
         let venues = self.venues.get_or_init(|| self.group_by_venue()).by_key.values();
 
-        venues.filter(|venue| self.venue_seats(venue).available == 0).map(|it| it.name.clone()).collect()
+        venues.filter(|venue| matches(self.venue_seats(venue))).map(|it| it.name.clone()).collect()
     }
 
     fn venues_response(&self, only: Option<&str>) -> Result<&PreparedResponse, Problem> {
@@ -155,7 +169,7 @@ impl Availability {
 
     fn venue_seats<'a>(&'a self, venue: &'a Venue) -> VenueSeats<'a> {
         let mut total = SeatCount::default();
-        venue.showings.iter().for_each(|index| total += self.count_at(*index));
+        venue.showings.iter().for_each(|index| total.add_showing(self.count_at(*index)));
 
         VenueSeats {
             venue: &venue.name,
@@ -163,6 +177,7 @@ impl Availability {
             region: venue.region.as_deref(),
             seats_left: total.left,
             available: total.available,
+            set_aside: total.set_aside,
             halls: Vec::new(),
         }
     }
@@ -171,15 +186,16 @@ impl Availability {
         let mut halls = BTreeMap::<_, SeatCount>::new();
         for index in &venue.showings {
             let plan = &self.showings.showings[*index].plan;
-            *halls.entry(self.showings.hall_name(plan).unwrap_or(plan.as_str())).or_default() +=
-                self.count_at(*index);
+            let hall = self.showings.hall_name(plan).unwrap_or(plan.as_str());
+            halls.entry(hall).or_default().add_showing(self.count_at(*index));
         }
 
-        let seats = |(hall, SeatCount { left, available })| HallSeats {
+        let seats = |(hall, SeatCount { left, available, set_aside })| HallSeats {
             hall,
             hall_name: self.showings.names.hall(Some(&venue.name), hall),
             seats_left: left,
             available,
+            set_aside,
         };
         halls.into_iter().map(seats).collect()
     }

@@ -73,7 +73,7 @@ impl RedisQueues {
                 from_redis_value(departure).map_err(|_| corrupt_view_error("a departure is unreadable"))?;
             let state = letter.and_then(|letter| encode::decode_state(letter.bytes().next()?));
             if let Some((view, state)) = view.as_mut().zip(state) {
-                *view = TicketView { state, ahead: None, ..*view };
+                *view = TicketView { state, waits_for_venue: false, ahead: None, ..*view };
             }
         }
 

@@ -55,6 +55,7 @@ fn ticket_from_row(row: &PgRow) -> Result<Option<(Ticket, TicketView)>, sqlx::Er
     let deadline = Option::zip(row.try_get("deadline_at")?, row.try_get("deadline_given")?);
     let view = TicketView {
         state: state.ok_or_else(|| sqlx::Error::Decode("unknown ticket state".into()))?,
+        waits_for_venue: row.try_get("waits_for_venue")?,
         number: count("number")?,
         ahead: count("ahead")?,
         deadline: deadline.map(|(at, given)| Deadline { at: Timestamp(at), given: from_bigint(given) }),
@@ -74,7 +75,7 @@ async fn insert_tickets(
     }
     let mut insert = QueryBuilder::new(
         "INSERT INTO archived_tickets
-             (opening, ticket, state, number, ahead, deadline_at, deadline_given, moved_from, moved_to) ",
+             (opening, ticket, state, number, ahead, deadline_at, deadline_given, moved_from, moved_to, waits_for_venue) ",
     );
     insert.push_values(tickets, |mut row, (ticket, view)| {
         row.push_bind(opening.as_str())
@@ -84,6 +85,7 @@ async fn insert_tickets(
         row.push_bind(view.deadline.map(|deadline| deadline.at.0));
         row.push_bind(view.deadline.map(|deadline| to_bigint(deadline.given)));
         row.push_bind(view.moved_from.map(|from| from.0)).push_bind(view.moved_to.map(|to| to.0));
+        row.push_bind(view.waits_for_venue);
     });
     with_response_timeout(insert.build().persistent(false).execute(connection), identity).await.map(drop)
 }
@@ -176,7 +178,7 @@ impl Archive {
         tickets: &[Ticket],
     ) -> Result<Vec<Option<TicketView>>, ViewError> {
         let query = sqlx::query(
-            "SELECT ticket, state, number, ahead, deadline_at, deadline_given, moved_from, moved_to
+            "SELECT ticket, state, number, ahead, deadline_at, deadline_given, moved_from, moved_to, waits_for_venue
              FROM archived_queues queues
              LEFT JOIN archived_tickets tickets ON tickets.opening = $1 AND ticket = ANY($3)
              WHERE queues.opening = $1 AND source = $2",
