@@ -189,6 +189,15 @@ impl LogVerifier {
                     }
                 }
             }
+            Event::VisitorsCalled(event) => {
+                for called in &event.called {
+                    if let Some(logged) = self.visitor_mut(&called.ticket) {
+                        logged.admission_times.push(event.at);
+                        logged.numbers.push(called.number);
+                    }
+                }
+            }
+            Event::VenueWaitStarted(event) => self.mark_away(&[event.ticket]),
             Event::VisitorsWentAway(event) => self.mark_away(&event.tickets),
             Event::AdmissionsExpired(event) => {
                 self.mark_away(&event.away);
@@ -210,9 +219,7 @@ impl LogVerifier {
             | Event::DrawHeld(_)
             | Event::VisitorsReturned(_)
             | Event::VisitsEnded(_)
-            | Event::VenueWaitStarted(_)
             | Event::VenueWaitStopped(_)
-            | Event::VisitorsCalled(_)
             | Event::CallsEnded(_)
             | Event::VisitorWaitlisted(_)
             | Event::VisitorsRequeued(_)

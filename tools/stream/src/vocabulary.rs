@@ -142,10 +142,16 @@ payloads! {
     VisitorReturned(TicketChange) = "visitor.returned",
     /// A visitor joined the waitlist.
     VisitorWaitlisted(TicketChange) = "visitor.waitlisted",
+    /// A visitor began to wait for seats at one venue, which ends their turn and any earlier wait.
+    VenueWaitStarted(VenueWait) = "visitor.venue_wait_started",
+    /// A visitor chose to stop waiting for a venue, and is back in the queue.
+    VenueWaitStopped(StoppedWait) = "visitor.venue_wait_stopped",
     /// A visitor may enter the seat window.
     VisitorAdmitted(Admission) = WebhookKind::VisitorAdmitted.name(),
     /// An admitted visitor did not enter in time.
     AdmissionExpired(TicketChange) = "admission.expired",
+    /// A visitor's call to a venue ended, and its seats are no longer set aside.
+    CallEnded(CallResult) = "call.ended",
     /// A visitor entered the seat window.
     VisitorEntered(Visit) = "visitor.entered",
     /// A visitor is waiting again, after a turn without seats.

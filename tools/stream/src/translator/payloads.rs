@@ -1,14 +1,16 @@
 //! Derives the public events about openings, showings and the queue. Only the names of places come from earlier records.
 
-use usher_events::event::{Admitted, EndedVisit, Event, HallChanged, ShowingChanged, TicketState};
+use usher_events::event::{
+    Admitted, Called, EndedCall, EndedVisit, Event, HallChanged, ShowingChanged, TicketState, VisitorsCalled,
+};
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::plan::Showing;
 use usher_events::{sale_events, writer_events};
 
 use super::sales::Sales;
 use crate::vocabulary::{
-    Admission, Arrival, Cohort, Draw, GateChange, NewOpening, Payload, PolicyChange, Requeue, Schedule,
-    ShowingDetails, StateChange, TicketChange, Time, Transfer, Visit,
+    Admission, Arrival, CallResult, Cohort, Draw, GateChange, NewOpening, Payload, PolicyChange, Requeue,
+    Schedule, ShowingDetails, StateChange, StoppedWait, TicketChange, Time, Transfer, VenueWait, Visit,
 };
 
 /// A public event's CloudEvents `subject`, and its payload.
@@ -85,20 +87,44 @@ pub(super) fn add_queue_and_opening_facts(
         }),
         Event::VisitorsWentAway(event) => facts.tickets(&event.tickets, Away, Payload::VisitorWentAway),
         Event::VisitorsReturned(event) => facts.tickets(&event.tickets, Waiting, Payload::VisitorReturned),
-        Event::VenueWaitStarted(_)
-        | Event::VenueWaitStopped(_)
-        | Event::VisitorsCalled(_)
-        | Event::CallsEnded(_) => {}
         Event::VisitorWaitlisted(event) => facts.ticket(event.ticket, Waiting, Payload::VisitorWaitlisted),
         Event::VisitorsAdmitted(event) => {
             let enter_by = Time(event.enter_by);
             let waitlist = event.waitlist;
             for &Admitted { ticket, number } in &event.admitted {
                 facts.ticket(ticket, TicketState::Admitted, |change| {
-                    Payload::VisitorAdmitted(Admission { change, number, enter_by, waitlist })
+                    Payload::VisitorAdmitted(Admission {
+                        change,
+                        number,
+                        enter_by,
+                        waitlist,
+                        venue: None,
+                        venue_name: None,
+                        showing: None,
+                        seats: None,
+                    })
                 });
             }
         }
+        Event::VenueWaitStarted(event) => facts.ticket(event.ticket, Away, |change| {
+            Payload::VenueWaitStarted(VenueWait {
+                change,
+                number: event.number,
+                venue: event.venue.clone(),
+                venue_name: sales.venue_name(Some(&event.venue)),
+                seats: event.party.seats,
+                wheelchair: event.party.wheelchair,
+            })
+        }),
+        Event::VenueWaitStopped(event) => facts.ticket(event.ticket, Waiting, |change| {
+            Payload::VenueWaitStopped(StoppedWait {
+                change,
+                number: event.number,
+                venue: event.venue.clone(),
+            })
+        }),
+        Event::VisitorsCalled(event) => facts.calls(event),
+        Event::CallsEnded(event) => event.calls.iter().for_each(|call| facts.ended_call(call)),
         Event::AdmissionsExpired(event) => {
             facts.tickets(&event.away, Away, Payload::AdmissionExpired);
             facts.tickets(&event.spent, Spent, Payload::AdmissionExpired);
@@ -160,6 +186,37 @@ impl Facts<'_> {
 
     fn tickets(&mut self, tickets: &[Ticket], state: TicketState, payload: impl Fn(TicketChange) -> Payload) {
         tickets.iter().for_each(|ticket| self.ticket(*ticket, state, &payload));
+    }
+
+    fn calls(&mut self, event: &VisitorsCalled) {
+        let venue_name = self.sales.venue_name(Some(&event.venue));
+
+        for &Called { ticket, number, party } in &event.called {
+            self.ticket(ticket, TicketState::Admitted, |change| {
+                Payload::VisitorAdmitted(Admission {
+                    change,
+                    number,
+                    enter_by: Time(event.enter_by),
+                    waitlist: false,
+                    venue: Some(event.venue.clone()),
+                    venue_name: venue_name.clone(),
+                    showing: Some(event.showing.clone()),
+                    seats: Some(party.seats),
+                })
+            });
+        }
+    }
+
+    fn ended_call(&mut self, call: &EndedCall) {
+        let result = CallResult {
+            ticket: call.ticket,
+            state: call.outcome.resumes_wait().then_some(TicketState::Away),
+            number: call.number,
+            showing: call.showing.clone(),
+            seats: call.party.seats,
+            outcome: call.outcome,
+        };
+        self.list.push((format!("tickets/{}", call.ticket), Payload::CallEnded(result)));
     }
 
     fn visits(&mut self, visits: &[EndedVisit], payload: impl Fn(TicketChange) -> Payload) {

@@ -1,8 +1,8 @@
 //! The fields of events about the draw and about visitors. Each visitor has an event of their own.
 
 use serde::Serialize;
-use usher_events::event::TicketState;
-use usher_events::ids::{Hash, Ticket};
+use usher_events::event::{CallOutcome, TicketState};
+use usher_events::ids::{Hash, ShowingId, Ticket};
 use utoipa::ToSchema;
 
 use super::Time;
@@ -55,8 +55,64 @@ pub struct Admission {
     pub change: TicketChange,
     pub number: u32,
     pub enter_by: Time,
-    /// Whether the visitor was on the waitlist. Only admissions from the waitlist also trigger a webhook.
+    /// Whether the visitor was on the waitlist. Only those admissions, and calls to a venue, also trigger a webhook.
     pub waitlist: bool,
+    /// Only for a call: the id of the venue that the visitor waited for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub venue: Option<String>,
+    /// The venue's name at the time. Omitted unless it has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub venue_name: Option<String>,
+    /// Only for a call: the showing in which seats are set aside for the visitor.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub showing: Option<ShowingId>,
+    /// Only for a call: how many seats are set aside.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub seats: Option<u32>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+pub struct VenueWait {
+    #[serde(flatten)]
+    pub change: TicketChange,
+    pub number: u32,
+    /// The venue's id.
+    pub venue: String,
+    /// The venue's name at the time. Omitted unless it has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub venue_name: Option<String>,
+    /// The number of seats that the visitor needs.
+    pub seats: u32,
+    /// Whether one of them must be a wheelchair space.
+    pub wheelchair: bool,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+pub struct StoppedWait {
+    #[serde(flatten)]
+    pub change: TicketChange,
+    pub number: u32,
+    /// The id of the venue that the visitor waited for.
+    pub venue: String,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+pub struct CallResult {
+    /// The visitor's queue ticket.
+    #[schema(value_type = String)]
+    pub ticket: Ticket,
+    /// `away` if the visitor's turn ends and they wait for the venue again. Omitted if the state does not change.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub state: Option<TicketState>,
+    pub number: u32,
+    /// The showing in which the seats were set aside.
+    #[schema(value_type = String)]
+    pub showing: ShowingId,
+    /// How many seats were set aside.
+    pub seats: u32,
+    pub outcome: CallOutcome,
 }
 
 #[derive(Debug, Serialize, ToSchema)]

@@ -7,3 +7,4 @@ mod halls;
 mod schemas;
 mod support;
 mod translation;
+mod venue_waits;
