@@ -3,6 +3,7 @@
 
 mod counter;
 mod halls;
+mod venue_waits;
 
 use std::collections::BTreeMap;
 
@@ -18,10 +19,11 @@ use usher_events::ids::{
 use usher_events::metadata::PaymentMethod;
 use usher_events::time::Timestamp;
 use usher_opening::{
-    Arrival, BestSeatsRequest, Command, DueTimer, Joiner, Pseudonyms, Relaxation, ShowingPatch,
+    Arrival, BestSeatsRequest, Command, DueTimer, Joiner, Pseudonyms, Relaxation, Schedule, ShowingPatch,
 };
 use uuid::Uuid;
 
+pub(crate) use self::venue_waits::generate_history_with_waits;
 use crate::history::HistoryStep;
 use crate::oracle::{Oracle, WriterInputs, may_send};
 use crate::venue::{self, DRAW_SEED, MAX_SEAT_COUNT, PLAN_NAMES, SHOWING_IDS};
@@ -43,21 +45,7 @@ struct HistoryGenerator {
 }
 
 pub(crate) fn generate_history(seed: u64) -> Vec<HistoryStep> {
-    let mut generator = HistoryGenerator {
-        rng: StdRng::seed_from_u64(seed),
-        oracle: Oracle::default(),
-        now: venue::time_at(0),
-        steps: Vec::new(),
-        holds: Vec::new(),
-        payments: Vec::new(),
-        bookings: Vec::new(),
-        unfinished_exchanges: Vec::new(),
-        refunds: Vec::new(),
-        check_ins: Vec::new(),
-    };
-    generator.simulate_writer_takeover();
-    let schedule = Command::Schedule(Box::new(venue::random_schedule(&mut generator.rng)));
-    assert!(generator.send_as_any_actor(Ticket::HOUSE, &schedule), "seed {seed} has an invalid schedule");
+    let mut generator = HistoryGenerator::start(seed, venue::random_schedule);
     for round in 0..COMMAND_ATTEMPTS_PER_HISTORY {
         generator.pass_time();
         let next_command = match generator.rng.random_range(0..100) {
@@ -91,6 +79,26 @@ fn pick_recent<T: Copy>(rng: &mut StdRng, items: &[T]) -> Option<T> {
 }
 
 impl HistoryGenerator {
+    fn start(seed: u64, random_schedule: fn(&mut StdRng) -> Schedule) -> Self {
+        let mut generator = Self {
+            rng: StdRng::seed_from_u64(seed),
+            oracle: Oracle::default(),
+            now: venue::time_at(0),
+            steps: Vec::new(),
+            holds: Vec::new(),
+            payments: Vec::new(),
+            bookings: Vec::new(),
+            unfinished_exchanges: Vec::new(),
+            refunds: Vec::new(),
+            check_ins: Vec::new(),
+        };
+        generator.simulate_writer_takeover();
+
+        let schedule = Command::Schedule(Box::new(random_schedule(&mut generator.rng)));
+        assert!(generator.send_as_any_actor(Ticket::HOUSE, &schedule), "seed {seed} has an invalid schedule");
+        generator
+    }
+
     fn simulate_writer_takeover(&mut self) {
         // The new writer's clock may be behind.
         let at = Timestamp(self.now.0 - self.rng.random_range(0..2_000));
@@ -99,8 +107,6 @@ impl HistoryGenerator {
         self.oracle.try_reproduce_step(self.steps.last().unwrap());
     }
 
-    /// Advances the clock by a random time and runs the due timers, either on time or late and in batches. As
-    /// in the writer, they always run before the next command.
     fn pass_time(&mut self) {
         let max_ms = *[1, 1, 1, 50, 300, 1_000, 1_000, 3_000].choose(&mut self.rng).unwrap();
         let max_ms = if self.rng.random_bool(0.02) { 40_000 } else { max_ms };
@@ -109,6 +115,12 @@ impl HistoryGenerator {
             self.now = until;
             self.simulate_writer_takeover();
         }
+        self.advance_to(until);
+    }
+
+    /// Advances the clock and runs the due timers, either on time or late and in batches. As in the writer, they always
+    /// run before the next command.
+    fn advance_to(&mut self, until: Timestamp) {
         let is_punctual = self.rng.random_bool(0.6);
         while let Some(due) =
             self.oracle.opening.next_due(self.now).filter(|due| is_punctual && *due <= until)

@@ -9,6 +9,7 @@ mod honest;
 mod mutate;
 mod oracle;
 mod venue;
+mod venue_waits;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -18,7 +19,7 @@ use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use usher_audit::rule_checker::{Violation, ViolationKind};
 use usher_audit::validation::LogValidator;
-use usher_events::event::{Event, MessageChanged, RefundReason};
+use usher_events::event::{CallOutcome, Event, MessageChanged, RefundReason, TicketState};
 use usher_events::venues::showings_in;
 
 use crate::history::{HistoryStep, to_log_records};
@@ -113,7 +114,7 @@ fn classify_mutant(
 type IsVariant = fn(&Event, &Oracle) -> bool;
 
 /// Variants of events that have rules of their own. Each gets its own mutants, because it may be rare among its type.
-const VARIANTS: [(&str, IsVariant); 13] = [
+const VARIANTS: [(&str, IsVariant); 26] = [
     ("Seats serviced", |event, before| {
         matches!(event, Event::SeatsBlocked(_)) && before.opening.seat_service_command().is_some()
     }),
@@ -146,29 +147,75 @@ const VARIANTS: [(&str, IsVariant); 13] = [
         matches!(event, Event::RefundDue(it)
             if it.reason == RefundReason::OtherSeats && it.seats.as_ref() == before.seats_by_hold.get(&it.hold))
     }),
+    (
+        "Wait changed",
+        |event, before| matches!(event, Event::VenueWaitStarted(it) if before.opening.waits_for(&it.ticket).is_some()),
+    ),
+    (
+        "Moved while waiting",
+        |event, _| matches!(event, Event::TicketMoved(it) if it.state == TicketState::Away),
+    ),
+    (
+        "Moved while called",
+        |event, before| matches!(event, Event::TicketMoved(it) if before.opening.open_call(&it.from).is_some()),
+    ),
+    ("Called, several", |event, _| matches!(event, Event::VisitorsCalled(it) if it.called.len() > 1)),
+    (
+        "Called, wheelchair",
+        |event, _| matches!(event, Event::VisitorsCalled(it) if it.called.iter().any(|called| called.party.wheelchair)),
+    ),
+    (
+        "Held when called",
+        |event, before| matches!(event, Event::SeatsHeld(it) if before.opening.open_call(&it.ticket).is_some()),
+    ),
+    ("Held beside a call", |event, before| {
+        let tickets = before.opening.queue().all_statuses();
+        let mut calls = tickets.filter_map(|it| before.opening.open_call(&it.ticket));
+        matches!(event, Event::SeatsHeld(it) if calls.any(|call| call.showing == it.showing))
+    }),
+    ("Call held elsewhere", |event, _| has_outcome(event, CallOutcome::HeldOther)),
+    ("Call missed", |event, _| has_outcome(event, CallOutcome::Missed)),
+    ("Call left", |event, _| has_outcome(event, CallOutcome::Left)),
+    ("Call changed", |event, _| has_outcome(event, CallOutcome::Changed)),
+    ("Call declined", |event, _| has_outcome(event, CallOutcome::Declined)),
+    ("Call withdrawn", |event, _| has_outcome(event, CallOutcome::Withdrawn)),
 ];
+
+fn has_outcome(event: &Event, outcome: CallOutcome) -> bool {
+    matches!(event, Event::CallsEnded(it) if it.calls.iter().any(|call| call.outcome == outcome))
+}
 
 /// Returns the name of an event's variant, or else of its type.
 fn row_name(event: &Event, before: &Oracle) -> &'static str {
     VARIANTS.iter().find(|(_, is_variant)| is_variant(event, before)).map_or(event.kind(), |(name, _)| name)
 }
 
+/// Returns the histories of `seeds`, followed by those of `seeds_with_waits`, each with its seed.
+fn histories(
+    seeds: Range<u64>,
+    seeds_with_waits: Range<u64>,
+) -> impl Iterator<Item = (u64, Vec<HistoryStep>)> {
+    let with_waits = seeds_with_waits.map(|seed| (seed, honest::generate_history_with_waits(seed)));
+    seeds.map(|seed| (seed, honest::generate_history(seed))).chain(with_waits)
+}
+
 /// Tests `per_type` mutants of every event type and variant in every history, prints a table of results, and returns the
 /// number of mutants.
-fn run_mutants(seeds: Range<u64>, per_type: usize) -> usize {
+fn run_mutants(histories: impl Iterator<Item = (u64, Vec<HistoryStep>)>, per_type: usize) -> usize {
     let of_openings =
         Event::TYPES.iter().filter(|(kind, _)| !kind.starts_with("Writer") && *kind != "KeysChanged");
     let names = of_openings.map(|(kind, _)| *kind).chain(VARIANTS.map(|(name, _)| name));
     let mut table: BTreeMap<&str, MutantCounts> = names.map(|name| (name, MutantCounts::default())).collect();
     let (mut mutator, mut failures) = (Mutator::default(), Vec::new());
-    for seed in seeds {
-        let (steps, mut rng) = (honest::generate_history(seed), StdRng::seed_from_u64(seed));
+    for (seed, steps) in histories {
+        let mut rng = StdRng::seed_from_u64(seed);
         assert_no_violation(seed, &steps);
         let states = oracle_states(seed, &steps);
+        let rows =
+            Vec::from_iter(steps.iter().zip(&states).map(|(step, before)| row_name(&step.event, before)));
         mutator.learn_from_history(&steps);
         for (kind, row) in &mut table {
-            let indexes: Vec<usize> =
-                (0..steps.len()).filter(|at| row_name(&steps[*at].event, &states[*at]) == *kind).collect();
+            let indexes: Vec<usize> = (0..steps.len()).filter(|at| rows[*at] == *kind).collect();
             for _ in 0..per_type {
                 let Some(at) = indexes.choose(&mut rng) else { break };
                 let (mutant, from, mutation) = mutator.create_mutant(&mut rng, &steps, *at);
@@ -205,7 +252,7 @@ fn run_mutants(seeds: Range<u64>, per_type: usize) -> usize {
 
 #[test]
 fn every_mutated_log_is_rejected_unless_the_aggregate_could_produce_it() {
-    run_mutants(0..24, 1);
+    run_mutants(histories(0..24, 24..32), 1);
 }
 
 #[test]
@@ -213,6 +260,7 @@ fn an_omitted_timer_event_is_reported_as_a_violation_at_the_next_event() {
     let kinds = [
         "AdmissionsExpired",
         "BookingCancelled",
+        "CallsEnded",
         "HoldsExpired",
         "LobbyClosed",
         "OpeningClosed",
@@ -220,11 +268,12 @@ fn an_omitted_timer_event_is_reported_as_a_violation_at_the_next_event() {
         "OpeningOpened",
         "SeatsBlocked",
         "SeatsUnblocked",
+        "VisitorsCalled",
         "VisitsEnded",
     ];
     let mut found = BTreeSet::new();
     // Few histories last until their opening closes by itself.
-    for steps in (0..200).map(honest::generate_history) {
+    for (_, steps) in histories(0..0, 0..4).chain(histories(0..200, 0..0)) {
         if found.len() == kinds.len() {
             break;
         }
@@ -250,13 +299,13 @@ fn an_omitted_timer_event_is_reported_as_a_violation_at_the_next_event() {
 #[test]
 #[ignore = "takes minutes"]
 fn ten_thousand_mutated_logs_are_rejected_unless_the_aggregate_could_produce_them() {
-    assert!(run_mutants(100..175, 4) >= 10_000);
+    assert!(run_mutants(histories(100..175, 175..250), 4) >= 10_000);
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn thousands_of_valid_histories_report_no_violation() {
-    (1_000..3_000).for_each(|seed| assert_no_violation(seed, &honest::generate_history(seed)));
+    histories(1_000..3_000, 3_000..5_000).for_each(|(seed, steps)| assert_no_violation(seed, &steps));
 }
 
 #[test]

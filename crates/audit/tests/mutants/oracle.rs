@@ -2,6 +2,7 @@
 //! them on the real aggregate, and compares the result. It knows no rule of the sale, only which callers the HTTP
 //! API accepts for a command.
 
+mod callers;
 pub(crate) mod exchanges;
 mod showings;
 
@@ -27,7 +28,8 @@ use usher_opening::{
 };
 use uuid::Uuid;
 
-use crate::history::{HistoryStep, opening_id};
+pub(crate) use self::callers::may_send;
+use crate::history::HistoryStep;
 use crate::venue;
 
 #[derive(Debug, Clone, Default)]
@@ -71,43 +73,6 @@ fn number_of(reference: &str) -> u64 {
     let digit =
         |letter| (0..23).find(|it| letters(&BookingReference::from_number(*it).to_string())[5] == letter);
     letters(reference).into_iter().take(6).filter_map(digit).fold(0, |number, digit| number * 23 + digit)
-}
-
-/// Whether the HTTP API or the writer sends `command` for `actor`.
-pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
-    use Command::*;
-    let is = |ticket: &Ticket| !ticket.is_reserved() && *actor == Actor::Visitor(*ticket);
-    let (staff, shop) = (matches!(actor, Actor::Operator(_)), matches!(actor, Actor::Merchant(_)));
-    let timer = matches!(actor, Actor::Timer(_));
-    let channel = matches!(actor, Actor::Channel(own) if own.is_channel());
-    let holds = |ticket: &Ticket| {
-        is(ticket) || staff && *ticket == Ticket::HOUSE || channel && *actor == Actor::Channel(*ticket)
-    };
-    match command {
-        Join { ticket, .. }
-        | JoinWaitlist { ticket }
-        | Decline { ticket, .. }
-        | Leave { ticket }
-        | Enter { ticket } => is(ticket),
-        LeaveWindow { ticket } => is(ticket) || shop || staff,
-        Hold { ticket, .. } | HoldBest { ticket, .. } | Swap { ticket, .. } => holds(ticket),
-        Extend { ticket, .. } | Release { ticket, .. } => holds(ticket) || shop,
-        StartPayment { .. } | Confirm { .. } | Cancel { .. } => {
-            staff || shop || channel || matches!(actor, Actor::Visitor(own) if is(own))
-        }
-        EndPayment { .. } | PayBack { .. } | ReplaceCode { .. } => staff || shop || channel,
-        // The API verifies the randomness beacon's signature, so only the real value is accepted.
-        BringBeacon { beacon, .. } => (staff || timer) && *beacon == venue::beacon_round(),
-        CloseLobby { .. } | HoldDraw(_) | Open | AdmitNext | ExpireAdmissions | EndVisits | ExpireHolds => {
-            timer
-        }
-        ExtendForPayment { .. } | CallOff { .. } | WithholdSeats { .. } | StartPhase | OpenSeats => timer,
-        Requeue | EndAbandoned { .. } | ServiceSeats { .. } | InheritNames { .. } => timer,
-        GoAway { .. } | Return { .. } | DrainOnTime | CloseOnTime | CountRefusals { .. } => timer,
-        StartExchange { new_opening, .. } => staff && *new_opening != opening_id(),
-        BookExchange { old, .. } => staff && old.opening != opening_id(),
-        _ => staff,
-    }
 }
 
 impl Oracle {
@@ -337,6 +302,15 @@ impl Oracle {
                 .flat_map(|&ticket| [C::Decline { ticket }, C::JoinWaitlist { ticket }])
                 .chain([C::Requeue])
                 .collect(),
+            Event::VenueWaitStarted(e) => {
+                vec![C::WaitForVenue { ticket: e.ticket, venue: e.venue, party: e.party }]
+            }
+            Event::VenueWaitStopped(e) => vec![C::StopWaiting { ticket: e.ticket }],
+            Event::VisitorsCalled(_) => vec![C::CallVisitors],
+            Event::CallsEnded(e) => {
+                let declines = e.calls.iter().map(|call| C::Decline { ticket: call.ticket });
+                declines.chain([C::WithdrawCalls, C::ReportCalls]).collect()
+            }
             Event::TicketsAbandoned(e) => vec![C::EndAbandoned { source: e.source }],
             Event::TicketsRemoved(e) => match e.source {
                 Some(source) => [false, true]
