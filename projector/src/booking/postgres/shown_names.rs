@@ -12,7 +12,7 @@ use super::super::rows::ShownNameRow;
 use super::columns::Columns;
 use crate::checkpoints::to_bigint;
 use crate::store::{AsOf, ViewError};
-use crate::view_queries::{decode_rows, fetch_rows, with_checkpoint};
+use crate::view_queries::{decode_rows, fetch_rows, sort_by_column, with_checkpoint};
 
 /// The `hall_key` of a venue's own name.
 const NO_HALL: &str = "-";
@@ -38,16 +38,15 @@ pub(super) async fn read(
     before: Offset,
 ) -> Result<AsOf<ShownNames>, ViewError> {
     let query = with_checkpoint!(
-        "SELECT DISTINCT ON (venue_key, hall_key) true AS found, at, venue, hall, name
-         FROM shown_names WHERE opening = $2 AND at_offset < $3
-         ORDER BY venue_key, hall_key, at DESC, at_offset DESC, nth DESC"
+        "SELECT true AS found, row_number() OVER (ORDER BY at_offset, nth) AS rank, at, venue, hall, name
+         FROM shown_names WHERE opening = $2 AND at_offset < $3"
     );
     let before = i64::try_from(before).unwrap_or(i64::MAX);
     let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(before);
 
     decode_rows(fetch_rows(pool, query).await?, |rows| {
         let mut names = ShownNames::default();
-        for row in rows {
+        for row in sort_by_column(rows, "rank")? {
             let stated = ShownName {
                 venue: row.try_get("venue")?,
                 hall: row.try_get("hall")?,

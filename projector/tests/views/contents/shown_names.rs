@@ -122,3 +122,16 @@ async fn the_rehearsal_field_overrides_the_title() {
     assert_eq!(Vec::from_iter(entries.keys().map(OpeningId::as_str)), ["encore"]);
     database.remove().await;
 }
+
+#[tokio::test]
+async fn postgres_keeps_the_names_that_a_venue_had_in_between() {
+    let renames = ["Station", "Central", "Plaza"].map(|name| renamed(1, Some("Gangnam"), None, name));
+    let history = to_history([scheduled_at("Gangnam").into()].into_iter().chain(renames));
+    let database = PostgresDatabase::new().await;
+    let postgres = PostgresBookings::new(database.pool.clone());
+    apply_history(&postgres, &history, 2).await;
+
+    let names = postgres.shown_names(&opening(), PARTITION, u64::MAX).await.unwrap().value;
+    assert_eq!((names.venue(Some("Gangnam")), names.aliases().count()), (Some("Plaza"), 3));
+    database.remove().await;
+}
