@@ -124,8 +124,9 @@ impl QueryState {
             counts[index] = Some(counter.count(showing, position).await?.0);
         }
 
-        let available = counts.iter().flatten().map(|count| count.available).sum();
-        let is_wide = is_wide_sale(on_sale().map(|(_, showing)| showing), available, policy.capacity);
+        let on_offer =
+            counts.iter().flatten().map(|count| count.available.saturating_sub(count.set_aside)).sum();
+        let is_wide = is_wide_sale(on_sale().map(|(_, showing)| showing), on_offer, policy.capacity);
 
         let availability = Availability {
             showings,

@@ -89,6 +89,7 @@ async fn no_wait_is_estimated_while_all_seats_are_set_aside_but_the_sale_is_not_
         json!([false, 2, null])
     );
     assert_eq!(read_after(&app, [], &format!("/tickets/{BEN}")).await["eta"], Value::Null);
+    assert_eq!(read_after(&app, [], "/venues").await["wide"], false);
 
     assert!(read_after(&app, [declined()], "").await["estimate"].is_object());
 }

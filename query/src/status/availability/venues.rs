@@ -84,7 +84,8 @@ struct VenueSeats<'a> {
 /// The venues that have a showing on sale, ordered by id.
 #[derive(Serialize, ToSchema)]
 struct VenueSeatsDocument<'a> {
-    /// Whether the sale is wide: it sells at several venues, and has more available seats than its `capacity`.
+    /// Whether the sale is wide: it sells at several venues, and has more available seats than its `capacity`, not
+    /// counting those that are set aside.
     #[schema(example = true)]
     wide: bool,
     venues: Vec<VenueSeats<'a>>,

@@ -40,6 +40,26 @@ impl HistoryGenerator {
         self.run_due_timers();
     }
 
+    fn enter_and_hold_any_seat(&mut self, ticket: Ticket) {
+        self.submit_command(0, Actor::Visitor(ticket), Command::Enter { ticket });
+
+        let event_count = self.history.len();
+        for seat in hall().seating.seats() {
+            let hold = Command::Hold {
+                hold: HoldId(self.next_id()),
+                ticket,
+                showing: evening(),
+                seats: vec![seat.seat_guid.clone()],
+                wheelchair: false,
+                ticket_types: Default::default(),
+            };
+            self.submit_command(0, Actor::Visitor(ticket), hold);
+            if self.history.len() > event_count {
+                return;
+            }
+        }
+    }
+
     fn waiting_step(&mut self, (action, pick, variant, seconds): Choice) {
         let state = if variant.is_multiple_of(3) { TicketState::Waiting } else { TicketState::Admitted };
         let ticket = self.find_visitor_in_state(0, pick, state).unwrap_or(visitor(0));
@@ -63,7 +83,8 @@ impl HistoryGenerator {
             }
             14 => return self.transfer_ticket(0, ticket),
             15 => return self.apply_choice(ordinary(10)),
-            16 | 17 => return self.apply_choice(ordinary(16)),
+            16 => return self.apply_choice(ordinary(16)),
+            17 => return self.enter_and_hold_any_seat(ticket),
             18 => return self.apply_choice(ordinary(27)),
             _ => Command::Leave { ticket },
         };
