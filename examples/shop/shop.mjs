@@ -217,14 +217,22 @@ async function addContact(request) {
 /**
  * Notifies an admitted visitor. Replace `console.log` with your mail service. The link contains no credentials, so it
  * works only in the browser that joined the queue.
- * @param {{opening: string, ticket: string, enter_by: string}} admitted
+ * @param {{opening: string, ticket: string, enter_by: string, venue?: string | null, venue_name?: string | null,
+ *   seats?: number | null}} admitted It has a `venue` and `seats` if the visitor has waited for a cinema.
  */
-const notifyAdmitted = (admitted) =>
-  waitlist.notify(admitted, async (email) => {
+function notifyAdmitted(admitted) {
+  const { opening, enter_by: enterBy, venue, venue_name: venueName, seats } = admitted;
+  const news = venue
+    ? `${seats === 1 ? "A seat is" : `${seats} seats are`} set aside for you at ${venueName ?? venue}.`
+    : "It is your turn.";
+  const send = async (/** @type {string} */ email) => {
     console.log(
-      `mail to ${email}: It is your turn. Open ${returnUrl(admitted.opening)} in the browser that you queued with, by ${admitted.enter_by}.`,
+      `mail to ${email}: ${news} Open ${returnUrl(opening)} in the browser that you queued with, by ${enterBy}.`,
     );
-  });
+  };
+
+  return venue ? waitlist.notifyOfCall(admitted, send) : waitlist.notify(admitted, send);
+}
 
 /**
  * Handles usher's webhooks. A refund is stored before responding and paid afterwards, because a slow response would

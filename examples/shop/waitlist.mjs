@@ -1,17 +1,19 @@
 // @ts-check
-// Email addresses of visitors on usher's waitlist, kept until it is their turn.
+// Email addresses of visitors who are on usher's waitlist, or wait for a cinema.
 
 import { Database } from "./database.mjs";
 
 const SCHEMA = `CREATE TABLE IF NOT EXISTS contacts (
   opening TEXT NOT NULL, ticket TEXT NOT NULL, email TEXT NOT NULL, added TEXT NOT NULL DEFAULT (datetime()),
   PRIMARY KEY (opening, ticket, email))`;
+/** The `enter_by` of the last call that the address was told of, in milliseconds since 1970. */
+const LAST_CALL = "ALTER TABLE contacts ADD COLUMN last_call INTEGER NOT NULL DEFAULT 0";
 /**
  * The most email addresses stored per queue ticket. Queue tickets are public, so a new address must never replace an
  * earlier one.
  */
 const MAX_EMAILS_PER_TICKET = 3;
-/** Email addresses of visitors who are never admitted are deleted after this many days. */
+/** Email addresses that are left over are deleted after this many days. */
 const RETENTION_DAYS = 180;
 
 export class Waitlist {
@@ -19,7 +21,7 @@ export class Waitlist {
 
   /** @param {string} file */
   constructor(file) {
-    this.#database = new Database(file, [SCHEMA]);
+    this.#database = new Database(file, [SCHEMA, LAST_CALL]);
   }
 
   /**
@@ -45,6 +47,29 @@ export class Waitlist {
     for (const email of this.#emailsForTicket(opening, ticket)) {
       await send(email);
       this.#database.run("DELETE FROM contacts WHERE opening = ? AND ticket = ? AND email = ?", opening, ticket, email);
+    }
+  }
+
+  /**
+   * Sends one message about a call to each address of a queue ticket. The addresses stay, because a visitor whose call
+   * is declined or withdrawn goes on waiting, and can be called again.
+   * @param {{opening: string, ticket: string, enter_by: string}} call
+   * @param {(email: string) => Promise<void>} send
+   */
+  async notifyOfCall({ opening, ticket, enter_by: enterBy }, send) {
+    const call = Date.parse(enterBy);
+    const untold = "opening = ? AND ticket = ? AND last_call < ?";
+
+    for (const { email } of this.#database.all(`SELECT email FROM contacts WHERE ${untold}`, opening, ticket, call)) {
+      await send(email);
+      this.#database.run(
+        `UPDATE contacts SET last_call = ? WHERE ${untold} AND email = ?`,
+        call,
+        opening,
+        ticket,
+        call,
+        email,
+      );
     }
   }
 
