@@ -66,9 +66,11 @@ export interface QueueState extends Activity {
   isWaitlisted: boolean;
   /** Whether the visitor has declined the free seats and waits for others. */
   hasDeclined: boolean;
-  /** What the visitor is waiting for after `waitForVenue`, while the phase is `away`. These are ids: a showing there
-   * has the names to display, as `venue_name ?? venue` and `hall_name ?? hall`. */
-  awaitedVenue: { venue: string; hall: string | null } | null;
+  /** What the visitor is waiting for after `waitForVenue`, while the phase is `away`. */
+  awaitedVenue: AwaitedVenue | null;
+  /** The seats that are set aside for a visitor who has waited for a venue, until their first hold. It can be null for
+   * a moment after the phase has become `admitted`. */
+  call: { showing: string; seats: number } | null;
   /** Whether a member's place was taken without their claim, so that its booking will be on this device only. */
   isDeviceOnly: boolean;
   /** Whether the phase is `left` because the member took their place to another device. */
@@ -95,13 +97,13 @@ export interface Queue extends Store<QueueState> {
   /** Like `enter()`, and states the venue that the visitor has come for, for the organiser's figures. It does not limit
    * the seats that they may hold. Without a `venue`, the SDK states the one that the visitor has waited for, if any. */
   enter(request: { venue?: string | null }): Promise<string>;
-  /** Gives the turn back and keeps the number, if `status.rules.decline` allows it. */
+  /** Gives the turn back and keeps the number, if `status.rules.decline` allows it. After a `call`, the visitor goes on
+   * waiting for the venue. */
   decline(): Promise<void>;
-  /** Like `decline`, but in a wide sale the visitor is not admitted for other venues' seats. The SDK watches the venue,
-   * and returns the visitor to the queue with their number when it has more seats. The page must stay open. The
-   * organiser's figures count the visitor as waiting for that venue. */
+  /** Gives the turn back, and waits for seats at one venue. usher keeps the wait, so the page may be closed. If
+   * `awaitedVenue` is null afterwards, the visitor has only declined. */
   waitForVenue(request: VenueRequest): Promise<void>;
-  /** Returns the visitor to the queue without waiting for the venue any longer. */
+  /** Stops waiting for the venue. The visitor then gets a turn in the order of their number. */
   resume(): Promise<void>;
   joinWaitlist(): Promise<void>;
   /** Gives up the place in the queue, or ends the visit and releases its holds. */
@@ -116,10 +118,23 @@ export interface Queue extends Store<QueueState> {
 export interface VenueRequest {
   /** The `venue` of a showing, and not its `venue_name`. */
   venue: string;
-  /** The `hall` of a showing. If the venue's other halls have seats, only this one is watched. */
-  hall?: string | null;
-  /** Whether reserved wheelchair spaces count. */
+  /** The size of the party. The default is 1. */
+  seats?: number;
+  /** Whether one of the seats must be a wheelchair space. */
   wheelchair?: boolean;
+  /** @deprecated Ignored. The visitor is not called for showings that have room for the party when the wait begins. */
+  hall?: string | null;
+}
+
+export interface AwaitedVenue {
+  /** An id. A showing there has the name to display, as `venue_name ?? venue`. */
+  venue: string;
+  seats: number;
+  wheelchair: boolean;
+  /** How many visitors with lower numbers wait for this venue. */
+  ahead: number;
+  /** @deprecated Always null. */
+  hall: string | null;
 }
 
 /** Creates a visitor's queue store. It sends no request before the first subscription or command. Without a DOM, a
@@ -156,8 +171,8 @@ export interface Seat {
    * selection. */
   canHold: boolean;
   /** Why `canHold` is false. With `seat-limit`, the seat can still be swapped into a hold. With `wheelchair`, it can be
-   * held by a request with `wheelchair: true`. */
-  obstacle: "taken" | "blocked" | "sale-over" | "not-inside" | "seat-limit" | "wheelchair" | null;
+   * held by a request with `wheelchair: true`. With `set-aside`, all free seats are set aside for other visitors. */
+  obstacle: "taken" | "blocked" | "sale-over" | "not-inside" | "seat-limit" | "wheelchair" | "set-aside" | null;
 }
 
 export interface Hall {
@@ -233,6 +248,9 @@ export interface SeatsState extends Activity {
   hall: Hall | null;
   /** An unchanged seat keeps its object identity, so memoised components rerender only the seats that changed. */
   seats: Seat[];
+  /** How many of the selected showing's free seats are set aside for other visitors. Subtract it from the free `seats`:
+   * a hold that leaves fewer gets `visitors-first`. */
+  setAside: number;
   /** How many more seats the visitor may hold: in this visit, or in the next one once it is over. */
   seatsAllowed: number;
   /** Whether to offer `queue.join`. False while the visitor has a place, when the sale takes no more visitors, and for

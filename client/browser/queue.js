@@ -3,8 +3,7 @@
 
 import { currentKey, currentSession, guestKey, memberOf } from "../../web/shared/member.js";
 import { Session } from "../../web/shared/session.js";
-import { nameKey } from "../../web/venues/venue-name.js";
-import { VenueWatcher } from "../../web/venues/venue-watcher.js";
+import { WaitFollower } from "../../web/venues/wait-follower.js";
 import { aheadNow } from "../../web/waiting-room/place.js";
 import { Visit } from "../../web/waiting-room/visit.js";
 import { UsherError } from "../errors.js";
@@ -28,6 +27,7 @@ const INITIAL_STATE = {
   isWaitlisted: false,
   hasDeclined: false,
   awaitedVenue: null,
+  call: null,
   isDeviceOnly: false,
   hasMoved: false,
   missedTurns: null,
@@ -40,6 +40,9 @@ const INITIAL_STATE = {
 export const hasMovedOn = (before, after) =>
   before.phase !== "loading" &&
   (before.phase !== after.phase || (before.status?.state !== "open" && after.status?.state === "open"));
+
+/** @param {import("../../web/shared/stored-wait.js").Wait} wait */
+const describeWait = ({ venue, seats, wheelchair, ahead }) => ({ venue, hall: null, seats, wheelchair, ahead });
 
 export class QueueController {
   /** Called with each opening status, including the stored copy that is used during an outage. */
@@ -60,8 +63,8 @@ export class QueueController {
   #joining = null;
   #hasStarted = false;
   #handovers;
-  /** @type {VenueWatcher} */
-  #watcher;
+  /** @type {WaitFollower} */
+  #waitFollower;
 
   /** @param {QueueOptions} options @param {() => void} onStart */
   constructor({ baseUrl, opening, retryForMs = 120_000 }, onStart) {
@@ -87,7 +90,7 @@ export class QueueController {
     this.stores.push(this.store);
     const { publish } = this.store;
     const onChange = () => {
-      this.#watcher.follow();
+      this.#waitFollower.follow();
       publish();
     };
     const announce = (/** @type {any} */ status) => {
@@ -110,7 +113,7 @@ export class QueueController {
       onViewHealth: publish,
       onTrouble: this.onTrouble,
     });
-    this.#watcher = new VenueWatcher(this.visit, publish, this.closed);
+    this.#waitFollower = new WaitFollower(this.visit, onChange);
   }
 
   /** False once somebody else uses the browser, or a sign-in has handed this member more of what it had stored. */
@@ -196,16 +199,18 @@ export class QueueController {
   }
 
   /** @param {VenueRequest} request */
-  async waitForVenue({ venue, hall = null, wheelchair = false }) {
-    const counts = await this.#watcher.read(venue ?? "");
-    const found = counts?.venues[0];
-    const isKnown = found && (!hall || found.halls.some((each) => nameKey(each.hall) === nameKey(hall)));
-    if (counts?.wide && !isKnown) {
-      const detail = "No showing is on sale there. Pass the `venue` and `hall` of one of the opening's showings.";
-      throw new UsherError(422, { type: "urn:usher:problem:invalid", field: found ? "hall" : "venue", detail });
+  async waitForVenue({ venue, seats = 1, wheelchair = false }) {
+    const { session } = this;
+
+    // usher would take a misspelt venue for a plain decline, and the turn would be gone.
+    const url = `${session.base}/venues?venue=${encodeURIComponent(venue ?? "")}`;
+    const counts = await session.request("GET", url).catch(() => null);
+    if (counts?.wide && counts.venues.length === 0) {
+      const detail = "No showing is on sale there. Pass the `venue` of one of the opening's showings.";
+      throw new UsherError(422, { type: "urn:usher:problem:invalid", field: "venue", detail });
     }
 
-    await this.#watcher.start({ venue, hall, wheelchair }, counts, this.onTrouble);
+    await this.visit.decline(this.onTrouble, { venue, seats, wheelchair });
   }
 
   async leave() {
@@ -235,23 +240,25 @@ export class QueueController {
       secretLoaded.then(() => visit.refreshTicket(session.recall("ticket-as-of"))),
     );
     await secretLoaded;
-    this.#watcher.listen();
+    this.#waitFollower.listen(this.closed);
     await visit.start();
     this.#hasStarted = true;
     this.store.publish();
   }
 
-  /** @param {Pick<QueueState, "eta" | "awaitedVenue">} [previous] */
+  /** @param {Pick<QueueState, "eta" | "awaitedVenue" | "call">} [previous] */
   #read(previous) {
     const { ticket } = this;
     const { status, place } = this.visit;
     const isLoading = !status || !this.#hasStarted || (!ticket && place.isLive);
-    const phase = isLoading ? "loading" : (ticket?.state ?? "outside");
+    const awaited = !isLoading && place.isWaitingForVenue ? place.awaited : null;
+    // The API says `waiting` for a visitor who waits for a venue, but apps have been written for `away`.
+    const phase = isLoading ? "loading" : awaited ? "away" : (ticket?.state ?? "outside");
     // The ticket can still have fields from an earlier state, so read only those that apply to the current phase.
     const isQueued = phase === "waiting" || phase === "away";
     const deadline = phase === "admitted" ? ticket.enter_by : phase === "inside" ? ticket.leave_by : null;
     const hasPosition = isQueued && typeof ticket.ahead === "number";
-    const awaited = isQueued && place.isWatching ? place.awaited : null;
+    const call = phase === "admitted" || phase === "inside" ? place.awaited?.call : null;
     const member = memberOf(this.session.opening);
     return {
       phase,
@@ -265,7 +272,8 @@ export class QueueController {
       deadline: deadline ?? null,
       isWaitlisted: isQueued && place.isWaitlisted,
       hasDeclined: isQueued && place.hasDeclined,
-      awaitedVenue: reuse(previous?.awaitedVenue, awaited && { venue: awaited.venue, hall: awaited.hall }),
+      awaitedVenue: reuse(previous?.awaitedVenue, awaited && describeWait(awaited)),
+      call: reuse(previous?.call, call ?? null),
       isDeviceOnly: Boolean(member) && place.isLive && this.session.person === null,
       hasMoved: phase === "left" && Boolean(ticket.moved_to),
       missedTurns: this.visit.missedTurns.count,

@@ -27,12 +27,13 @@ export class SeatList {
       this.seats = [];
     }
     if (!hall) return;
+    const showingObstacle = visitorObstacle ?? (auditorium.setAside > 0 && auditorium.free === 0 ? "set-aside" : null);
     let hasChanged = false;
     const seats = hall.seats.map((/** @type {any} */ seat, /** @type {number} */ index) => {
       const reported = auditorium.stateOf(seat) ?? "blocked";
       const state = reported === "free" && !auditorium.isFree(seat) ? "blocked" : reported;
       const isMine = ownSeatIds.has(seat.id);
-      const ifFree = visitorObstacle ?? (reservesWheelchairSpaces && seat.kind === "wheelchair" ? "wheelchair" : null);
+      const ifFree = showingObstacle ?? (reservesWheelchairSpaces && seat.kind === "wheelchair" ? "wheelchair" : null);
       const obstacle = state === "blocked" ? "blocked" : state !== "free" || isMine ? "taken" : ifFree;
       const known = this.seats[index];
       if (known && known.state === state && known.isMine === isMine && known.obstacle === obstacle) return known;

@@ -178,7 +178,7 @@ export function createQueue(options) {
       visitor.controller.enter(request?.venue ?? undefined),
     decline: () => run(({ visit, onTrouble }) => visit.decline(onTrouble)),
     waitForVenue: (request) => run((controller) => controller.waitForVenue(request)),
-    resume: () => run(async ({ visit }) => visit.resume()),
+    resume: () => run(({ visit, onTrouble }) => visit.stopWaiting(onTrouble)),
     joinWaitlist: () => run(({ visit, onTrouble }) => visit.place.joinWaitlist(onTrouble)),
     leave: () => run((controller) => controller.leave()),
     now: () => visitor.controller.session.now(),

@@ -67,6 +67,9 @@ function countdownDisplay({ tag, messages }, status, now) {
   };
 }
 
+/** @param {{seats: {free: number, set_aside?: number}}} status */
+const seatsOnOffer = ({ seats }) => Math.max(seats.free - (seats.set_aside ?? 0), 0);
+
 /** @param {Language} language @param {Onsale} onsale @param {Context} context @returns {Display} */
 function displayOf(language, { status, programme, sold_out_venues: soldOut }, { now, venues, home }) {
   const { tag } = language;
@@ -80,7 +83,8 @@ function displayOf(language, { status, programme, sold_out_venues: soldOut }, { 
 
   const soldOutKeys = new Set(soldOut?.map(nameKey));
   const withSeats = words.withSeats(number(tag, programme.venues - soldOutKeys.size));
-  const news = [soldOutKeys.has(nameKey(home)) && words.soldOutAt(home), withSeats].filter(Boolean).join(" ");
+  const atHome = soldOutKeys.has(nameKey(home)) ? [words.soldOutAt(home), status.rules.decline && words.mayWait] : [];
+  const news = [...atHome, withSeats].filter(Boolean).join(" ");
   if (programme.venues >= MIN_CINEMA_LIGHTS) {
     // Each cinema keeps its light, as far as the sale covers the whole chain.
     const byVenue = venues.map((venue) => !soldOutKeys.has(nameKey(venue)));
@@ -89,11 +93,11 @@ function displayOf(language, { status, programme, sold_out_venues: soldOut }, { 
     return { label, detail: news, note: words.lightsNote, lights };
   }
 
-  const seats = `${words.seatsLeft}: ${number(tag, status.seats.free)}`;
+  const seats = `${words.seatsLeft}: ${number(tag, seatsOnOffer(status))}`;
   return {
     label,
     detail: soldOutKeys.size > 0 ? news : line ? "" : seats,
-    lights: String(status.waiting || status.seats.free),
+    lights: String(status.waiting || seatsOnOffer(status)),
   };
 }
 
@@ -114,7 +118,7 @@ function actionOf({ tag, messages }, status, { onlyShowing, places }) {
   if (state !== "scheduled" && onlyShowing?.available === 0) return details;
 
   if (hasQueue(status)) return { href: `${path}?join=true`, text: messages.page.join };
-  if (state !== "open" || status.seats.free === 0) return details;
+  if (state !== "open" || seatsOnOffer(status) === 0) return details;
   return { href: onlyShowing ? `${path}?showing=${onlyShowing.showing}` : path, text: messages.page.chooseSeats };
 }
 

@@ -8,6 +8,7 @@ import { startMessages } from "./start-messages.js";
 import { seatList, seatOfPlace } from "../seats/seat-names.js";
 import { beginning as formatStart } from "../seats/showings.js";
 import { showingName } from "../shared/showing-name.js";
+import { currentWait } from "../shared/stored-wait.js";
 import { localMoment, number } from "../shared/words.js";
 import { shownVenueOf } from "../venues/venue-name.js";
 
@@ -17,7 +18,7 @@ import { shownVenueOf } from "../venues/venue-name.js";
  * @typedef {import("./place-reader.js").PlaceReader} PlaceReader
  *
  * @typedef {object} Card
- * @property {"unknown" | "lobby" | "waiting" | "waitlisted" | "away" | "watching" | "turn" | "inside" | "held" | "booked" |
+ * @property {"unknown" | "lobby" | "waiting" | "waitlisted" | "away" | "venue-wait" | "turn" | "inside" | "held" | "booked" |
  *   "ended"} kind
  * @property {string} heading
  * @property {string[]} [facts]
@@ -54,10 +55,13 @@ function holdCard({ tag, messages }, { session, showings }, hold) {
   return { ...card, ...due, kind: "held", heading: messages.seats.heldTitle, action: words.toSeats };
 }
 
-/** @param {Language} language @param {PlaceReader} reader @param {any} ticket Admitted or inside. @returns {Card} */
-function turnCard({ tag, messages }, { session }, ticket) {
+/** @param {Language} language @param {PlaceReader} reader @param {any} ticket Admitted or inside.
+ * @param {Venues} venues @returns {Card} */
+function turnCard({ tag, messages }, { session }, ticket, venues) {
   const words = placeMessages[tag];
-  const card = { heading: messages.page.turnTitle, action: words.toTurn };
+  const wait = currentWait(session, ticket.ticket);
+  const facts = wait ? [words.setAside(shownVenueOf(venues, wait.venue))] : [];
+  const card = { heading: messages.page.turnTitle, facts, action: words.toTurn };
   if (ticket.state === "admitted") {
     return { ...card, kind: "turn", deadline: Date.parse(ticket.enter_by), note: words.turnNote };
   }
@@ -75,12 +79,12 @@ function queueCard({ tag, messages: { page } }, { session, status }, ticket, ven
   if (status.state === "scheduled") return { kind: "lobby", heading: page.lobbyTitle, note: words.lobbyNote };
 
   const facts = ticket.number ? [`${page.yourNumber}: ${number(tag, ticket.number)}`] : [];
-  const wait = session.recall("awaited");
-  if (ticket.state === "away") {
-    const isWatching = wait?.ticket === ticket.ticket && wait.phase !== "resumed";
-    return isWatching
-      ? { kind: "watching", heading: words.watching(shownVenueOf(venues, wait.venue)), facts, note: words.watchingNote }
-      : { kind: "away", heading: words.away, facts, note: words.awayNote };
+  if (ticket.state === "away") return { kind: "away", heading: words.away, facts, note: words.awayNote };
+
+  const wait = currentWait(session, ticket.ticket);
+  if (wait) {
+    const heading = words.venueWait(shownVenueOf(venues, wait.venue));
+    return { kind: "venue-wait", heading, facts, note: words.venueWaitNote };
   }
 
   if (typeof ticket.ahead === "number") facts.push(`${page.ahead}: ${number(tag, ticket.ahead)}`);
@@ -105,7 +109,7 @@ function ticketCard(language, reader, reading, venues) {
   if (status.cancelled) return ended(messages.page.calledOffTitle);
   if (status.ended) return ended(messages.page.closedTitle);
 
-  if (["admitted", "inside"].includes(ticket.state)) return turnCard(language, reader, ticket);
+  if (["admitted", "inside"].includes(ticket.state)) return turnCard(language, reader, ticket, venues);
   return queueCard(language, reader, ticket, venues);
 }
 

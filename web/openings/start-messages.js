@@ -22,6 +22,7 @@ const en = {
   inLine: (count) => `${count} in line`,
   /** @type {Template} */
   soldOutAt: (venue) => `${venue} is sold out.`,
+  mayWait: "On your turn, you can wait for it.",
   /** @type {Template} */
   withSeats: (count) => (count === "1" ? "1 cinema has seats." : `${count} cinemas have seats.`),
   lightsNote: "Each light is a cinema with seats. One line serves them all.",
@@ -58,6 +59,7 @@ const ko = {
   films: (count) => `영화 ${count}편`,
   inLine: (count) => `${count}명 대기 중`,
   soldOutAt: (venue) => `${venue} 매진.`,
+  mayWait: "차례가 되면 이 극장의 좌석을 기다릴 수 있습니다.",
   withSeats: (count) => `${count}개 극장에 좌석이 있습니다.`,
   lightsNote: "불빛 하나가 좌석이 남은 극장 한 곳입니다. 대기열은 하나입니다.",
   lobbyNote: "일찍 와도 순서는 같습니다.",

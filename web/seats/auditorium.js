@@ -7,6 +7,7 @@ import { Showings, isOver } from "./showings.js";
 import { chosenVenue } from "../shared/chosen-venue.js";
 import { Problem } from "../shared/session.js";
 import { isSameName } from "../shared/showing-name.js";
+import { lessSetAside, ownSetAside } from "../shared/stored-wait.js";
 
 export class Auditorium {
   #halls = new Map();
@@ -263,8 +264,18 @@ export class Auditorium {
   /** Whether a visitor can choose the seat. House seats count only once they are released. */
   isFree = (seat) => (!seat.isHouse || this.#releasedHouseSeats.has(seat.id)) && this.stateOf(seat) === "free";
 
-  /** The number of free seats in each category. */
+  /** How many of the free seats are set aside for other visitors. */
+  get setAside() {
+    return Math.max((this.#seatFeed?.setAside ?? 0) - ownSetAside(this.session, this.showing), 0);
+  }
+
+  /** The number of seats in each category that the visitor may hold. Seats are set aside in no particular one. */
   get left() {
+    const { free } = this;
+    return this.#freeCounts.map((count) => Math.min(count, free));
+  }
+
+  get #freeCounts() {
     if (!this.#freeByCategory) {
       this.#freeByCategory = this.hall.categories.map(() => 0);
       for (const seat of this.hall.seats) if (this.isFree(seat)) this.#freeByCategory[seat.category] += 1;
@@ -279,7 +290,8 @@ export class Auditorium {
   }
 
   get free() {
-    return this.left.reduce((sum, left) => sum + left, 0);
+    const total = this.#freeCounts.reduce((sum, count) => sum + count, 0);
+    return lessSetAside(total, this.setAside);
   }
 
   /** Whether the selected showing is on sale, but has no seat that this visitor may hold. */
@@ -290,7 +302,8 @@ export class Auditorium {
     const releasedAt = Date.parse(details.starts_at) - this.#status.rules.wheelchair_until_s * 1_000;
     const isReserving = this.session.now() < releasedAt && this.session.recall("wheelchair") !== true;
     const unusableKinds = isReserving ? ["wheelchair", "companion"] : [];
-    return !this.hall.seats.some((seat) => this.isFree(seat) && !unusableKinds.includes(seat.kind));
+    let needed = ownSetAside(this.session, this.showing) > 0 ? 1 : this.setAside + 1;
+    return !this.hall.seats.some((seat) => this.isFree(seat) && !unusableKinds.includes(seat.kind) && --needed === 0);
   }
 
   /** Applies the seat states that the server sent with a refused hold. They are never older than the displayed ones. */

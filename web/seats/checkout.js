@@ -35,6 +35,10 @@ export class Checkout {
     this.ticketPoll = new TicketPoll(page.visit, this.#schedule);
   }
 
+  get #messages() {
+    return purchaseMessages[this.page.tag];
+  }
+
   /** Whether tickets that this device has only a code for are still to be loaded. */
   get isFinding() {
     return !this.#hasFoundAll && Boolean(ticketCode() || this.session.recall("codes")?.length);
@@ -76,17 +80,18 @@ export class Checkout {
     const texts = {
       "sale-over": () => words.saleOver,
       "too-many-seats": () => words.enough(problem.document.max_seats),
-      "refund-due": () => purchaseMessages[tag].refund,
-      "too-late-to-hold": () => words.tooLate,
-      "too-many-choices": () => words.tooOften,
-      "no-more-extensions": () => words.noMoreTime,
-      "hold-over": () => words.over,
-      "already-in": () => words.alreadyIn,
-      "exchange-unfinished": () => words.exchangeUnfinished,
-      "payment-under-way": () => words.paymentUnderWay,
+      "refund-due": () => this.#messages.refund,
+      "too-late-to-hold": () => this.#messages.tooLate,
+      "visitors-first": () => this.#messages.setAsideRefused,
+      "too-many-choices": () => this.#messages.tooOften,
+      "no-more-extensions": () => this.#messages.noMoreTime,
+      "hold-over": () => this.#messages.over,
+      "already-in": () => this.#messages.alreadyIn,
+      "exchange-unfinished": () => this.#messages.exchangeUnfinished,
+      "payment-under-way": () => this.#messages.paymentUnderWay,
     };
     const text = problem.document.field?.startsWith("ticket_types") ? words.typeGone : texts[problem.kind]?.();
-    return text ?? `${words.refused} ${tag === "en" ? problem.message : ""}`.trim();
+    return text ?? `${this.#messages.refused} ${tag === "en" ? problem.message : ""}`.trim();
   }
 
   async #showRefusal(problem) {
@@ -176,7 +181,7 @@ export class Checkout {
   async findMemberTickets(isSkipped) {
     await this.holds.member.review(isSkipped);
     const { lacksNewCode } = this.holds.member;
-    if (lacksNewCode !== this.#lackedNewCode) this.page.notice(lacksNewCode ? (words) => words.codeReplaced : null);
+    if (lacksNewCode !== this.#lackedNewCode) this.page.notice(lacksNewCode ? () => this.#messages.codeReplaced : null);
     this.#lackedNewCode = lacksNewCode;
     for (const { showing } of this.holds.member.all) this.loadHall(showing);
     this.page.update();
@@ -196,7 +201,9 @@ export class Checkout {
       await this.holds.find(code);
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;
-      this.page.notice((words) => (problem.kind === "code-replaced" ? words.codeReplaced : words.codeUnknown));
+      this.page.notice(() =>
+        problem.kind === "code-replaced" ? this.#messages.codeReplaced : this.#messages.codeUnknown,
+      );
     }
     this.page.update();
   }
@@ -209,7 +216,7 @@ export class Checkout {
     const { words, tag } = this.page;
     const warning = holdRecord.payBy
       ? `${purchaseMessages[tag].cancelText} ${words.payingLate}`
-      : this.page.holdDeadline.isNear && words.releaseLate;
+      : this.page.holdDeadline.isNear && this.#messages.releaseLate;
     if (warning && !(await this.page.sure(words.release, warning, words.stay, words.release))) return;
 
     return this.doing(async () => {
@@ -333,7 +340,6 @@ export class Checkout {
 
   /** Starts the payment, and copies the hold's id and a new pass to the clipboard. The pass is never displayed. */
   async copy(holdRecord) {
-    const { words } = this.page;
     // Starting the payment renders the panel again, so the button must be looked up afterwards.
     const report = (text) => {
       this.page.update();
@@ -349,9 +355,9 @@ export class Checkout {
       await navigator.clipboard.writeText(
         JSON.stringify({ opening: this.session.opening, hold: holdRecord.hold, pass }),
       );
-      report(words.copied);
+      report(this.#messages.copied);
     } catch (problem) {
-      report(words.notCopied);
+      report(this.#messages.notCopied);
       if (problem instanceof Problem) await this.#showRefusal(problem);
     }
   }

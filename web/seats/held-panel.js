@@ -129,7 +129,7 @@ function holdSection(context, holdRecord, isBeingPaid) {
       [
         ...purchase.whereAndWhen,
         payBy
-          ? [words.payByLabel, formatLocalDateTime(tag, Date.parse(payBy))]
+          ? [purchaseMessages[tag].payByLabel, formatLocalDateTime(tag, Date.parse(payBy))]
           : [words.heldLeft, "", { class: "countdown", "data-until": expiresAt }],
       ],
       "rows in-header",
@@ -194,7 +194,7 @@ function priceRows(context, holdRecord, { seats, fares, prices: lines }) {
  * @param {boolean} isBeingPaid
  */
 function paymentControls({ words, tag, checkout }, holdRecord, isBeingPaid) {
-  const waiting = element("p", { class: "waiting", textContent: words.payWaiting });
+  const waiting = element("p", { class: "waiting", textContent: purchaseMessages[tag].payWaiting });
   if (holdRecord.payBy) return [waiting];
   // The payment URL is a function, because it is built again once the payment has started and the prices are final.
   const paymentUrl = () => {
@@ -216,7 +216,7 @@ function paymentControls({ words, tag, checkout }, holdRecord, isBeingPaid) {
         id: `pay-${holdRecord.hold}`,
         class: isBeingPaid ? "link" : "main",
         href: paymentUrl(),
-        textContent: isBeingPaid ? words.payAgain : words.pay,
+        textContent: isBeingPaid ? purchaseMessages[tag].payAgain : words.pay,
         "aria-disabled": String(checkout.busy),
         onclick: (/** @type {Event} */ event) => {
           event.preventDefault();
@@ -227,14 +227,19 @@ function paymentControls({ words, tag, checkout }, holdRecord, isBeingPaid) {
   }
   return [
     waiting,
-    element("p", { class: "soft", textContent: words.payText }),
+    element("p", { class: "soft", textContent: purchaseMessages[tag].payText }),
     element(
       "details",
       {},
-      element("summary", { textContent: words.shop }),
-      element("p", { class: "soft", textContent: words.shopText }),
-      element("p", { class: "soft" }, `${words.shopHold} `, element("code", { textContent: holdRecord.hold })),
-      button(`copy-${holdRecord.hold}`, words.copy, () => checkout.copy(holdRecord)),
+      element("summary", { textContent: purchaseMessages[tag].shop }),
+      element("p", { class: "soft", textContent: purchaseMessages[tag].shopText }),
+      element(
+        "p",
+        { class: "soft" },
+        `${purchaseMessages[tag].shopHold} `,
+        element("code", { textContent: holdRecord.hold }),
+      ),
+      button(`copy-${holdRecord.hold}`, purchaseMessages[tag].copy, () => checkout.copy(holdRecord)),
     ),
   ];
 }

@@ -72,7 +72,7 @@ export class HoldDeadline {
   /** @param {{leave_by?: string | null}} ticket */
   async #ask({ leave_by: leaveBy }) {
     try {
-      const { hold_by: holdBy } = await this.session.command("POST", "/details", { body: {} });
+      const { hold_by: holdBy } = await this.session.details();
       if (!holdBy || !this.#askedFor) return;
 
       this.#store(holdBy);

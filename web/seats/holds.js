@@ -8,6 +8,7 @@ import { isOlder, newest } from "../shared/as-of.js";
 import { uuid } from "../shared/digest.js";
 import { Problem, payloadOf } from "../shared/session.js";
 import { StoredList } from "../shared/stored-list.js";
+import { storeWait } from "../shared/stored-wait.js";
 
 /** A view that shows a hold as live for so long after its deadline has probably stalled. */
 const OVERDUE_MS = 10_000;
@@ -96,6 +97,8 @@ export class Holds {
       throw problem;
     }
     this.session.remember("held", true);
+    // The first hold ends a wait for a venue.
+    storeWait(this.session, { as_of: kept.asOf });
     this.#tellOtherTabs(kept);
     return kept;
   }

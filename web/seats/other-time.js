@@ -64,8 +64,10 @@ export class OtherTime {
 
     const found = this.#found;
     const soldOut = isSoldOut && (auditorium.free > 0 ? words.showingOnlySpaces : words.showingSoldOut);
+    // The map shows those seats as free.
+    const setAside = view === "map" && auditorium.setAside > 0 && words.setAside(auditorium.setAside);
     // Outside the seat window, the hall's caption says that it is sold out.
-    const text = sentences([(found || view === "map") && soldOut, found && words.otherTime]);
+    const text = sentences([(found || view === "map") && soldOut, setAside, found && words.otherTime]);
     this.#area.hidden = !showsShowing || !text;
     renderIfChanged(this.#area, [text, found], () => [
       element("p", {}, text),

@@ -1,6 +1,6 @@
 // @ts-check
-// The messages about cancellations, refunds and the end of a hold. They are not in `languages/`, so that a first visit
-// does not download them.
+// Messages that only the seat window needs, mostly about payments, refusals, cancellations and refunds. They are not in
+// `languages/`, so that a first visit does not download them.
 
 const en = {
   cancelSure: "Cancel this booking?",
@@ -26,6 +26,43 @@ const en = {
   calendarCancel: "Mark as cancelled in your calendar",
   /** @param {string} title */
   calendarCancelled: (title) => `Cancelled: ${title}`,
+  tooLate: "You may still book the seats that are held for you, but choose no others.",
+  setAsideRefused:
+    "Nothing was held: too few seats would remain for people who waited for this cinema. Choose fewer, or another showing.",
+  tooOften:
+    "You have chosen seats so often that no others can be held for you. Those that are held for you stay yours.",
+  noMoreTime: "There is no more time to be had for these seats.",
+  over: "The time for these seats is over; they are free for others.",
+  alreadyIn:
+    "This booking cannot be cancelled here, because its ticket was already used at the door. Please ask the box office.",
+  exchangeUnfinished:
+    "This booking cannot be cancelled here, because the box office is exchanging it. Please ask the box office.",
+  paymentUnderWay: "This cannot be changed while a payment is in progress.",
+  refused: "This could not be done.",
+  releaseLate: "Your time to choose is up, or nearly. If you release these seats, you may not be able to hold others.",
+  codeReplaced:
+    "This ticket's code was replaced and is no longer valid. Get the new one from the person who booked, or from the organiser.",
+  codeUnknown: "This link belongs to no ticket.",
+  copied: "Copied",
+  notCopied: "This browser did not let us copy.",
+  payByLabel: "Pay by",
+  payWaiting: "Waiting for the payment…",
+  payAgain: "Back to payment",
+  payText: "The organiser's shop takes the payment. As soon as it confirms, your booking appears here by itself.",
+  shop: "For the organiser's shop",
+  shopText:
+    "The shop confirms this hold with its own key. It takes the hold's number, and the pass shows that you are inside; the pass is good for a minute.",
+  shopHold: "Hold",
+  copy: "Copy hold and pass",
+  calendarLink: "Put the ticket's link in the calendar. Whoever sees the entry can come in.",
+  noMap:
+    "The seat map cannot be loaded right now. You can hold the best free seats instead, and see them before you book.",
+  mapHelp: "Arrow keys move from seat to seat, Space chooses. Plus and minus zoom.",
+  keep: "Keep a copy or a screenshot: this browser may forget the ticket.",
+  send: "Send to another device",
+  sent: "The link to this ticket is copied. Whoever has it can come in.",
+  copyLink: "Copy the link to this ticket. Whoever has it can come in.",
+  bestNone: "There are not so many free seats side by side.",
 };
 
 /** @type {typeof en} */
@@ -50,6 +87,37 @@ const ko = {
   overdueNote: "선점이 풀렸을 수 있습니다. 확인하고 있습니다.",
   calendarCancel: "캘린더에 취소로 표시",
   calendarCancelled: (title) => `취소됨: ${title}`,
+  tooLate: "지금 선점한 좌석은 예매할 수 있지만, 다른 좌석은 더 선택할 수 없습니다.",
+  setAsideRefused:
+    "이 극장을 기다린 분들께 배정된 좌석이 모자라게 되어 선점할 수 없습니다. 좌석 수를 줄이거나 다른 회차를 선택하세요.",
+  tooOften: "좌석을 너무 여러 번 선택하여 더 선점할 수 없습니다. 이미 선점한 좌석은 그대로 유지됩니다.",
+  noMoreTime: "이 좌석의 시간은 더 연장할 수 없습니다.",
+  over: "이 좌석을 선점한 시간이 끝나 다른 분에게 넘어갔습니다.",
+  alreadyIn: "이미 입장한 티켓이어서 여기서는 취소할 수 없습니다. 매표소에 문의해 주세요.",
+  exchangeUnfinished: "매표소에서 교환 중인 예매여서 여기서는 취소할 수 없습니다. 매표소에 문의해 주세요.",
+  paymentUnderWay: "결제가 진행 중이어서 변경할 수 없습니다.",
+  refused: "처리하지 못했습니다.",
+  releaseLate: "좌석 선택 시간이 끝났거나 곧 끝납니다. 이 좌석을 취소하면 다른 좌석을 선점하지 못할 수 있습니다.",
+  codeReplaced: "입장 코드가 재발급되어 이 티켓은 사용할 수 없습니다. 예매자나 주최 측에 새 티켓을 요청해 주세요.",
+  codeUnknown: "이 링크에 해당하는 티켓이 없습니다.",
+  copied: "복사했습니다",
+  notCopied: "이 브라우저에서는 복사할 수 없습니다.",
+  payByLabel: "결제 기한",
+  payWaiting: "결제를 기다리는 중…",
+  payAgain: "결제 페이지로 돌아가기",
+  payText: "결제는 주최 측 사이트에서 진행됩니다. 결제가 확인되면 예매 내역이 여기에 자동으로 표시됩니다.",
+  shop: "주최 측 사이트용 정보",
+  shopText: "주최 측은 자신의 키로 이 좌석을 확정합니다. 아래 번호를 사용하며, 입장 확인증은 1분 동안 유효합니다.",
+  shopHold: "번호",
+  copy: "번호와 입장 확인증 복사",
+  calendarLink: "캘린더에 티켓 링크 넣기. 일정을 보는 사람은 누구나 입장할 수 있습니다.",
+  noMap: "지금은 좌석 배치도를 불러올 수 없습니다. 가장 좋은 빈 좌석을 선점하고 예매 전에 확인할 수 있습니다.",
+  mapHelp: "화살표 키로 이동하고 스페이스 키로 선택합니다. 더하기와 빼기 키로 확대하거나 축소합니다.",
+  keep: "브라우저에서 티켓이 지워질 수 있으니 저장하거나 화면을 캡처해 두세요.",
+  send: "다른 기기로 보내기",
+  sent: "티켓 링크를 복사했습니다. 링크가 있는 사람은 누구나 입장할 수 있습니다.",
+  copyLink: "티켓 링크를 복사해 주세요. 링크가 있는 사람은 누구나 입장할 수 있습니다.",
+  bestNone: "나란히 비어 있는 좌석이 부족합니다.",
 };
 
 /** @type {typeof en} */
@@ -74,6 +142,39 @@ const ja = {
   overdueNote: "確保が解除された可能性があります。確認しています。",
   calendarCancel: "カレンダーにキャンセルを反映",
   calendarCancelled: (title) => `キャンセル済み：${title}`,
+  tooLate: "確保済みの座席は予約できますが、ほかの座席は選べません。",
+  setAsideRefused:
+    "この劇場を待っていた方の席が足りなくなるため、確保できません。席数を減らすか、ほかの回をお選びください。",
+  tooOften: "選び直しの回数が多いため、これ以上は確保できません。確保済みの座席はそのままです。",
+  noMoreTime: "この座席の時間はこれ以上延ばせません。",
+  over: "この座席の時間は終わり、ほかの方が選べます。",
+  alreadyIn: "入場済みのため、ここではキャンセルできません。窓口にお問い合わせください。",
+  exchangeUnfinished: "窓口で交換手続き中のため、ここではキャンセルできません。窓口にお問い合わせください。",
+  paymentUnderWay: "お支払い手続き中は変更できません。",
+  refused: "できませんでした。",
+  releaseLate:
+    "座席を選べる時間は終了したか、まもなく終了します。この座席を解放すると、ほかの座席を確保できない場合があります。",
+  codeReplaced:
+    "入場コードが再発行されたため、このチケットは使えません。予約した方か主催者から新しいチケットを受け取ってください。",
+  codeUnknown: "このリンクのチケットは見つかりません。",
+  copied: "コピーしました",
+  notCopied: "このブラウザーではコピーできません。",
+  payByLabel: "お支払い期限",
+  payWaiting: "お支払いを待っています…",
+  payAgain: "支払いに戻る",
+  payText: "お支払いは主催者のサイトで行います。確認されると、予約がここに自動的に表示されます。",
+  shop: "主催者のサイト向け",
+  shopText: "主催者は自分のキーでこの確保を確定します。下の番号を使います。入場の証明は一分間有効です。",
+  shopHold: "番号",
+  copy: "番号と入場の証明をコピー",
+  calendarLink: "カレンダーにリンクを含める。予定を見られる人は誰でも入場できます。",
+  noMap: "今は座席表を読み込めません。おすすめの空席を確保し、予約の前に確認できます。",
+  mapHelp: "矢印キーで移動し、スペースキーで選びます。プラスとマイナスで拡大・縮小します。",
+  keep: "ブラウザーから消えることがあります。保存するかスクリーンショットを撮ってください。",
+  send: "別の端末に送る",
+  sent: "チケットのリンクをコピーしました。リンクを持っている人は誰でも入場できます。",
+  copyLink: "チケットのリンクをコピーしてください。リンクを持っている人は誰でも入場できます。",
+  bestNone: "並びで空いている座席が足りません。",
 };
 
 /** @type {typeof en} */
@@ -98,6 +199,36 @@ const zh = {
   overdueNote: "座位可能已不再为您保留，正在确认。",
   calendarCancel: "在日历中标记为已取消",
   calendarCancelled: (title) => `已取消：${title}`,
+  tooLate: "您仍可预订已锁定的座位，但不能再选其他座位。",
+  setAsideRefused: "无法锁定：留给等待这家影院的人的座位将不足。请减少座位或选择其他场次。",
+  tooOften: "您改选次数过多，无法再锁定其他座位。已锁定的座位仍为您保留。",
+  noMoreTime: "这些座位不能再延长时间。",
+  over: "这些座位的时间已过，已开放给其他人。",
+  alreadyIn: "此票已检票入场，无法在此取消。请联系售票处。",
+  exchangeUnfinished: "售票处正在为此预订换票，无法在此取消。请联系售票处。",
+  paymentUnderWay: "付款进行中，无法更改。",
+  refused: "未能完成。",
+  releaseLate: "选座时间已到或即将结束。释放这些座位后，您可能无法再锁定其他座位。",
+  codeReplaced: "入场码已更换，此票已失效。请向订票人或主办方索取新票。",
+  codeUnknown: "此链接没有对应的门票。",
+  copied: "已复制",
+  notCopied: "此浏览器不允许复制。",
+  payByLabel: "付款期限",
+  payWaiting: "等待付款…",
+  payAgain: "返回付款",
+  payText: "付款在主办方网站进行。确认后，您的预订会自动显示在这里。",
+  shop: "供主办方网站使用",
+  shopText: "主办方用自己的密钥确认此锁定，需要下面的编号。入场凭证一分钟内有效。",
+  shopHold: "编号",
+  copy: "复制编号和入场凭证",
+  calendarLink: "在日历中加入门票链接。能看到日程的人都可以入场。",
+  noMap: "暂时无法加载座位图。您可以锁定最佳空位，并在预订前查看。",
+  mapHelp: "用方向键移动，用空格键选择，用加减号缩放。",
+  keep: "浏览器可能会清除门票，请保存或截图。",
+  send: "发送到其他设备",
+  sent: "门票链接已复制。持有链接的人都可以入场。",
+  copyLink: "请复制门票链接。持有链接的人都可以入场。",
+  bestNone: "没有足够的连座。",
 };
 
 /** @type {typeof en} */
@@ -122,6 +253,42 @@ const de = {
   overdueNote: "Sie sind vielleicht nicht mehr gesichert. Wir prüfen das.",
   calendarCancel: "Im Kalender als storniert markieren",
   calendarCancelled: (title) => `Storniert: ${title}`,
+  tooLate: "Gesicherte Plätze können Sie noch buchen, aber keine anderen mehr wählen.",
+  setAsideRefused:
+    "Nichts wurde reserviert: Es blieben zu wenige Plätze für die Wartenden dieses Kinos. Wählen Sie weniger oder eine andere Vorstellung.",
+  tooOften: "Sie haben so oft gewählt, dass wir keine weiteren Plätze sichern. Die gesicherten bleiben Ihre.",
+  noMoreTime: "Für diese Plätze gibt es keine weitere Zeit.",
+  over: "Die Zeit für diese Plätze ist um; sie sind frei für andere.",
+  alreadyIn:
+    "Diese Buchung lässt sich hier nicht stornieren, weil das Ticket schon am Einlass benutzt wurde. Bitte wenden Sie sich an die Kasse.",
+  exchangeUnfinished:
+    "Diese Buchung lässt sich hier nicht stornieren, weil die Kasse sie gerade umtauscht. Bitte wenden Sie sich an die Kasse.",
+  paymentUnderWay: "Während einer laufenden Zahlung lässt sich das nicht ändern.",
+  refused: "Das ging nicht.",
+  releaseLate: "Ihre Zeit ist um oder fast um. Nach der Freigabe können Sie vielleicht keine anderen Plätze sichern.",
+  codeReplaced:
+    "Der Code dieses Tickets wurde ersetzt und gilt nicht mehr. Den neuen erhalten Sie von der Person, die gebucht hat, oder vom Veranstalter.",
+  codeUnknown: "Zu diesem Link gibt es kein Ticket.",
+  copied: "Kopiert",
+  notCopied: "Dieser Browser lässt uns nicht kopieren.",
+  payByLabel: "Zahlbar bis",
+  payWaiting: "Warten auf die Zahlung…",
+  payAgain: "Zurück zur Zahlung",
+  payText: "Bezahlt wird beim Veranstalter. Sobald er bestätigt, erscheint Ihre Buchung hier von selbst.",
+  shop: "Für den Shop des Veranstalters",
+  shopText:
+    "Der Shop bestätigt mit seinem eigenen Schlüssel. Er braucht die Nummer, und der Pass zeigt, dass Sie drin sind; er gilt eine Minute.",
+  shopHold: "Nummer",
+  copy: "Nummer und Pass kopieren",
+  calendarLink: "Ticket-Link in den Kalender aufnehmen. Wer den Eintrag sieht, kommt hinein.",
+  noMap:
+    "Der Saalplan lässt sich gerade nicht laden. Sie können die besten freien Plätze reservieren und sehen sie vor dem Buchen.",
+  mapHelp: "Pfeiltasten gehen von Platz zu Platz, die Leertaste wählt. Plus und Minus zoomen.",
+  keep: "Sichern Sie eine Kopie oder ein Bildschirmfoto: Der Browser kann das Ticket vergessen.",
+  send: "An ein anderes Gerät senden",
+  sent: "Der Link zu diesem Ticket ist kopiert. Wer ihn hat, kommt hinein.",
+  copyLink: "Kopieren Sie den Link zu diesem Ticket. Wer ihn hat, kommt hinein.",
+  bestNone: "So viele freie Plätze nebeneinander gibt es nicht.",
 };
 
 /** @type {typeof en} */
@@ -147,6 +314,41 @@ const es = {
   overdueNote: "Puede que ya no sean tuyos. Lo estamos comprobando.",
   calendarCancel: "Marcar como cancelada en el calendario",
   calendarCancelled: (title) => `Cancelada: ${title}`,
+  tooLate: "Puedes confirmar los asientos que tienes, pero no elegir otros.",
+  setAsideRefused:
+    "No se ha reservado nada: quedarían pocos asientos para quienes esperaban este cine. Elige menos u otra sesión.",
+  tooOften: "Has elegido tantas veces que no podemos reservarte más. Los que tienes siguen siendo tuyos.",
+  noMoreTime: "No hay más tiempo para estos asientos.",
+  over: "Se acabó el tiempo para estos asientos; quedan libres para otros.",
+  alreadyIn: "Esta reserva no se puede cancelar aquí porque la entrada ya se usó en la puerta. Consulta en taquilla.",
+  exchangeUnfinished:
+    "Esta reserva no se puede cancelar aquí porque la taquilla la está cambiando. Consulta en taquilla.",
+  paymentUnderWay: "No se puede cambiar mientras hay un pago en curso.",
+  refused: "No se ha podido.",
+  releaseLate:
+    "Tu tiempo para elegir ha terminado o está a punto. Si liberas estos asientos, quizá no puedas reservar otros.",
+  codeReplaced:
+    "El código de esta entrada se ha sustituido y ya no es válido. Pide el nuevo a quien hizo la reserva o al organizador.",
+  codeUnknown: "Este enlace no corresponde a ninguna entrada.",
+  copied: "Copiado",
+  notCopied: "Este navegador no nos deja copiar.",
+  payByLabel: "Plazo de pago",
+  payWaiting: "Esperando el pago…",
+  payAgain: "Volver al pago",
+  payText: "El pago se hace en la web del organizador. En cuanto lo confirme, tu reserva aparece aquí sola.",
+  shop: "Para la web del organizador",
+  shopText:
+    "La web confirma esta reserva con su propia clave. Necesita el número, y el pase muestra que estás dentro; vale un minuto.",
+  shopHold: "Número",
+  copy: "Copiar número y pase",
+  calendarLink: "Incluir el enlace en el calendario. Quien vea el evento puede entrar.",
+  noMap: "Ahora no se puede cargar el plano. Puedes pedir los mejores asientos libres y verlos antes de reservar.",
+  mapHelp: "Las flechas pasan de un asiento a otro, la barra espaciadora elige. Más y menos acercan y alejan.",
+  keep: "Guarda una copia o una captura: este navegador puede olvidar la entrada.",
+  send: "Enviar a otro dispositivo",
+  sent: "El enlace a esta entrada está copiado. Quien lo tenga puede entrar.",
+  copyLink: "Copia el enlace a esta entrada. Quien lo tenga puede entrar.",
+  bestNone: "No hay tantos asientos libres juntos.",
 };
 
 /** @type {Record<string, typeof en>} */

@@ -2,8 +2,12 @@
 // The seats left in showings whose seat maps are not loaded.
 
 import { Problem, pause, pollIn } from "../shared/session.js";
+import { lessSetAside, ownSetAside } from "../shared/stored-wait.js";
 
-/** @typedef {import("./showings.js").Showing} Showing */
+/**
+ * @typedef {import("./showings.js").Showing} Showing
+ * @typedef {{seats_left: number, available: number}} Counts Without the seats that are set aside for anybody.
+ */
 
 const POLL_MS = 5_000;
 /** Waiting visitors reload the seats left this many times less often than the status. */
@@ -16,7 +20,7 @@ const MAX_SHOWINGS_PER_REQUEST = 100;
 
 export class SeatCounts {
   #auditorium;
-  /** @type {Map<string, {seats_left: number, available: number}>} */
+  /** @type {Map<string, Counts>} */
   #byShowing = new Map();
 
   /** @param {import("./auditorium.js").Auditorium} auditorium */
@@ -26,8 +30,9 @@ export class SeatCounts {
 
   /** How many seats this visitor may hold; undefined if that is unknown. @param {string} showing */
   usable(showing) {
+    const { session } = /** @type {any} */ (this.#auditorium);
     const seats = this.#byShowing.get(showing);
-    return /** @type {any} */ (this.#auditorium).session.recall("wheelchair") ? seats?.seats_left : seats?.available;
+    return seats && seats[session.recall("wheelchair") ? "seats_left" : "available"] + ownSetAside(session, showing);
   }
 
   /** Whether any seat is free, even if it is reserved for wheelchair users. @param {string} showing */
@@ -40,14 +45,17 @@ export class SeatCounts {
     const { session, showings } = /** @type {any} */ (this.#auditorium);
     const isAll = showingIds.length === showings.length;
     const step = isAll ? Infinity : MAX_SHOWINGS_PER_REQUEST;
-    /** @type {[string, {seats_left: number, available: number}][]} */
+    /** @type {[string, Counts][]} */
     const counts = [];
 
     for (let first = 0; first < showingIds.length; first += step) {
       const only = isAll ? "" : `&only=${showingIds.slice(first, first + step).join(",")}`;
       const url = `${session.base}/showings?seats_left=true${only}`;
-      const { seats_left: left, available } = await session.request("GET", url);
-      for (const id of Object.keys(left)) counts.push([id, { seats_left: left[id], available: available[id] }]);
+      const { seats_left: left, available, set_aside: setAside = {} } = await session.request("GET", url);
+      for (const id of Object.keys(left)) {
+        const less = (/** @type {number} */ free) => lessSetAside(free, setAside[id]);
+        counts.push([id, { seats_left: less(left[id]), available: less(available[id]) }]);
+      }
     }
     return counts;
   }

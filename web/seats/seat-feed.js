@@ -17,6 +17,8 @@ export class SeatFeed {
   /** What every seat is, by id. */
   states = new Map();
   version = -1;
+  /** How many of the free seats are set aside for called visitors. */
+  setAside = 0;
 
   /** `onSeats` gets the ids of the seats that changed, `onTrouble` each
    * failure and null when well; `every` returns the status interval, or 0 while the visitor is choosing seats. */
@@ -83,6 +85,7 @@ export class SeatFeed {
     const changed = document.seats.filter(({ seat, state }) => this.states.get(seat) !== state);
     changed.forEach(({ seat, state }) => this.states.set(seat, state));
     this.version = document.version;
+    this.setAside = document.set_aside ?? 0;
     this.onSeats(changed.map(({ seat }) => seat));
   }
 

@@ -16,6 +16,7 @@ import { PaymentReturn } from "./payment-return.js";
 import { PriceFilter } from "./prices.js";
 import { Purchase } from "./purchase.js";
 import { PurchaseChanges } from "./purchase-changes.js";
+import { purchaseMessages } from "./purchase-messages.js";
 import { PurchaseNews } from "./purchase-news.js";
 import { seatLabel, stateText } from "./seat-label.js";
 import { SeatMap } from "./seat-map.js";
@@ -234,7 +235,7 @@ export class SeatWindow {
     $("choosing").hidden = !isMap || !(hall || auditorium.isMapUnavailable) || Boolean(hall && auditorium.free === 0);
     $("legend").hidden = !isMap || !hall;
     if (!isMap) return;
-    say($("map-loading"), hall ? null : auditorium.isMapUnavailable ? words.noMap : words.loading);
+    say($("map-loading"), hall ? null : auditorium.isMapUnavailable ? purchaseMessages[tag].noMap : words.loading);
     this.best.render({ words, hall, most: this.room, busy: checkout.busy });
     panels.limit(this.room === 0 ? words.enough(status.rules.max_seats) : null);
     if (!hall) return panels.bestOnly(this.room);
@@ -286,7 +287,7 @@ export class SeatWindow {
     }
     say($("zoom-whole"), asSections ? null : words.whole);
     $("zoom-whole").classList.toggle("as-icon", !this.#section);
-    say($("map-help"), asSections ? words.tapSection : words.mapHelp);
+    say($("map-help"), asSections ? words.tapSection : purchaseMessages[tag].mapHelp);
     if (asSections) return this.map.render({ words, tag, only, isFree });
     this.map.name(words, this.auditorium.showingOf(this.auditorium.showing)?.hall_name);
     this.map.dim(only);
@@ -482,7 +483,7 @@ export class SeatWindow {
 
   #showBestRefusal(problem) {
     const { lacksSpace } = this.wheelchair;
-    if (!this.best.refused(problem, this.words)) this.notice((words) => (lacksSpace ? words.noSpace : words.bestNone));
+    if (!this.best.refused(problem, this.words)) this.notice((words) => (lacksSpace ? words.noSpace : purchaseMessages[this.tag].bestNone));
     this.#isBestRefused = true;
     return true;
   }

@@ -98,7 +98,7 @@ function calendarControls({ words, tag, now }, { id, film, reference, showing, f
     checked: calendarLinks.has(url),
     onchange,
   });
-  return [element("label", {}, choice, words.calendarLink), download];
+  return [element("label", {}, choice, messages.calendarLink), download];
 }
 
 /** @param {Context} context @param {Ticket} ticket @param {Element | null} picture Its QR code. */
@@ -112,8 +112,8 @@ export function keepingControls(context, ticket, picture) {
     "div",
     { class: "keep" },
     file ? element("a", { download: "ticket.html", href: file, textContent: words.save }) : null,
-    ...(url ? sendControls(words, ticket.id, url) : []),
-    element("p", { class: "soft", textContent: words.keep }),
+    ...(url ? sendControls(purchaseMessages[tag], ticket.id, url) : []),
+    element("p", { class: "soft", textContent: purchaseMessages[tag].keep }),
     ...calendarControls(context, ticket, url),
   );
 }

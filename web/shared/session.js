@@ -136,6 +136,8 @@ export class Session {
   #claim = null;
   /** In a member's session, that of the browser's guests, whose tickets stay visible. @type {Session | undefined} */
   guest;
+  /** The last response of `details`, with its queue ticket. @type {any} */
+  latestDetails;
 
   #stopped = new AbortController();
   /** Whether a response has shown its `Date`. Another origin sees it only if CORS exposes it. */
@@ -201,8 +203,8 @@ export class Session {
   }
 
   /** A new visitor, after a place that is used up. */
-  async beginAnew(secret = newSecret()) {
-    store(this.key, secret);
+  async beginAnew() {
+    store(this.key, newSecret());
     this.forget("waitlisted");
     this.forget("slow-payment");
     this.forget("held");
@@ -372,9 +374,14 @@ export class Session {
   leave(onTrouble) { return this.command("DELETE", "", { onTrouble }); }
   enter(onTrouble, venue) { return this.command("PUT", `/entry${venue ? `?venue=${encodeURIComponent(venue)}` : ""}`, { onTrouble }); }
   leaveWindow(onTrouble) { return this.command("DELETE", "/entry", { onTrouble }); }
-  decline(onTrouble, goesAway, venue) {
-    const query = `?away=true${venue ? `&venue=${encodeURIComponent(venue)}` : ""}`;
-    return this.command("DELETE", `/admission${goesAway ? query : ""}`, { onTrouble });
+  /** `wait` has the `venue` to wait for, and the party's `seats` and `wheelchair`. */
+  decline(onTrouble, wait) { return this.command("DELETE", `/admission${wait ? `?${new URLSearchParams({ away: true, ...wait })}` : ""}`, { onTrouble }); }
+  /** What only the writer knows about the queue ticket. */
+  async details({ retries = true } = {}) {
+    const { ticket } = this;
+    const details = await this[retries ? "send" : "request"]("POST", `${this.place}/details`, { mine: true, body: {} });
+    this.latestDetails = { ...details, ticket };
+    return details;
   }
   heartbeat() { return this.request("POST", `${this.place}/presence`, { mine: true }); }
   joinWaitlist(onTrouble) { return this.command("PUT", "/waitlist", { onTrouble }); }

@@ -40,7 +40,7 @@ const PLACE_NAMES = [
   "person",
   "waitlisted",
   "declined",
-  "awaited",
+  "venue-wait",
   "hold-by",
   "held",
   "slow-payment",

@@ -16,38 +16,46 @@ const en = {
   /** @param {string} count */
   others: (count) => `${count} ${count === "1" ? "cinema elsewhere has" : "cinemas elsewhere have"} seats.`,
   pickAnother: "Pick another",
-  waitSure: "Give up this turn?",
   /** @param {string} venue */
   waitFor: (venue) => `Wait for ${venue}`,
   keepTurn: "Keep my turn",
-  /** @param {string} place */
-  watchingTitle: (place) => `Waiting for ${place}`,
-  watchingText:
-    "Your place is kept. Keep this page open and the screen on: it watches for seats there, and then puts you back in line. A locked phone misses the seats.",
-  resume: "Get back in line",
-  resumeText:
-    "You can get back in line for any cinema. With your number, you are then called only once a seat has come back somewhere.",
   /** @param {string} venue */
   cancelled: (venue) => `All showings at ${venue} are cancelled`,
   /** @param {string} venue */
   unlisted: (venue) => `${venue} is no longer listed under this name`,
   /** @param {string} venue */
-  seatsBack: (venue) => `${venue} has seats again`,
-  backInLine: "You are back in line",
-  returningText:
-    "You have your old number, and are called once a seat has come back at any cinema. Keep the screen on.",
-  missedText: "For the seats that are free now, get back in line. You keep your number.",
-  inOrderText: "You have your old number, and are called in its order. Keep the screen on.",
+  waitingTitle: (venue) => `Waiting for ${venue}`,
   /** @param {string} venue */
-  seatsGone: (venue) => `The new seats at ${venue} are gone`,
-  seatsGoneText:
-    "You are still in line with your old number. On your turn, you can choose another cinema or wait again. Keep the screen on.",
-  newPlace: "Take a new place",
-  newPlaceText:
-    "Newcomers get in before you, until a seat comes back. A new place is faster, but you give up your number.",
-  noNewPlace: "A new place is not available right now. You keep your number.",
-  memberText:
-    "Newcomers get in before you, until a seat comes back. You are signed in, so you could take a new place only after leaving the line and giving up your number.",
+  notWaitingTitle: (venue) => `You are not waiting for ${venue}`,
+  /** @param {number} seats @param {string} venue */
+  setAside: (seats, venue) =>
+    `${seats === 1 ? "A seat" : `${seats} seats`} at ${venue} ${seats === 1 ? "is" : "are"} set aside for you`,
+  mayWait: "On your turn, you can choose to wait for it.",
+  waitText:
+    "You keep your number. Seats that become free there are set aside for those who wait, in the order of their numbers.",
+  passedUp: "You are not called for showings that have enough seats for you now.",
+  notNow: "Not now",
+  aheadThere: "waiting ahead of you for this cinema",
+  wanted: "Seats you want",
+  wantedWithSpace: "Seats you want, with a wheelchair space",
+  mayClose: "You can close this page: your place is kept.",
+  toldByOrganiser:
+    "If you have left your contact details, the organiser tells you when seats are set aside for you. You then have at least five minutes to open this page in this browser.",
+  toldByPage:
+    "You learn of your call only while this page is open and the screen is on. You then have at least five minutes to go in.",
+  missEndsWait: "If you do not enter in time, the seats go to others and your wait ends.",
+  stop: "Stop waiting",
+  stopText: "To choose among the seats that are free now, stop waiting. You keep your number.",
+  declineCall: "Keep waiting",
+  declineSure: "Give up these seats?",
+  declineText:
+    "They go to others. You go on waiting with your number, and are called for seats that become free later.",
+  withdrawnTitle: "Your call was withdrawn",
+  withdrawnText: "The seats that were set aside for you are no longer on sale. You go on waiting with your number.",
+  missedTitle: "You missed your call",
+  missedText: "The seats are no longer set aside for you, and your wait for that cinema has ended.",
+  waitAgain: "On your turn, you can wait again.",
+  notWaitingText: "That is not possible right now. You keep your number. Keep this page open, and try again later.",
 };
 
 /** @type {typeof en} */
@@ -59,30 +67,36 @@ const ko = {
   othersIn: (count, region) => `${region}의 다른 극장 ${count}곳에 좌석이 있습니다.`,
   others: (count) => `다른 극장 ${count}곳에 좌석이 있습니다.`,
   pickAnother: "다른 극장 선택",
-  waitSure: "이번 차례를 넘길까요?",
   waitFor: (venue) => `${venue} 기다리기`,
   keepTurn: "차례 유지하기",
-  watchingTitle: (place) => `${place} 좌석을 기다리는 중`,
-  watchingText:
-    "대기 번호는 유지됩니다. 이 페이지를 열고 화면을 켜 두세요. 좌석이 나오면 자동으로 대기열에 복귀합니다. 화면이 잠기면 좌석을 놓칩니다.",
-  resume: "대기열로 돌아가기",
-  resumeText: "다른 극장을 고르려면 대기열에 복귀하세요. 기존 번호로는 어느 극장에서든 새 좌석이 나와야 호출됩니다.",
   cancelled: (venue) => `${venue} 상영이 모두 취소되었습니다`,
   unlisted: (venue) => `${venue} 이름의 극장은 더 이상 목록에 없습니다`,
-  seatsBack: (venue) => `${venue}에 좌석이 나왔습니다`,
-  backInLine: "대기열에 복귀했습니다",
-  returningText: "기존 번호 그대로입니다. 어느 극장에서든 새 좌석이 나오면 호출됩니다. 화면을 켜 두세요.",
-  missedText: "지금 남은 좌석을 고르려면 대기열에 복귀하세요. 번호는 그대로입니다.",
-  inOrderText: "기존 번호 그대로 순서에 따라 호출됩니다. 화면을 켜 두세요.",
-  seatsGone: (venue) => `${venue}에 나온 좌석이 모두 나갔습니다`,
-  seatsGoneText:
-    "기존 번호로 계속 대기 중입니다. 차례가 되면 다른 극장을 고르거나 다시 기다릴 수 있습니다. 화면을 켜 두세요.",
-  newPlace: "새 번호 받기",
-  newPlaceText:
-    "새 좌석이 나올 때까지는 새로 온 사람이 먼저 입장합니다. 새 번호를 받으면 더 빠르지만 기존 번호는 사라집니다.",
-  noNewPlace: "지금은 새 번호를 받을 수 없습니다. 기존 번호는 유지됩니다.",
-  memberText:
-    "새 좌석이 나올 때까지는 새로 온 사람이 먼저 입장합니다. 로그인한 상태에서는 대기열에서 나가 기존 번호를 포기해야 새 번호를 받을 수 있습니다.",
+  waitingTitle: (venue) => `${venue} 좌석을 기다리는 중`,
+  notWaitingTitle: (venue) => `${venue} 대기가 신청되지 않았습니다`,
+  setAside: (seats, venue) => `${venue} ${seats}석이 배정되었습니다`,
+  mayWait: "차례가 되면 이 극장의 좌석을 기다릴 수 있습니다.",
+  waitText: "대기 번호는 유지됩니다. 이 극장에 나오는 좌석은 기다리는 분께 번호 순서대로 배정됩니다.",
+  passedUp: "지금 인원만큼 좌석이 남아 있는 회차로는 호출되지 않습니다.",
+  notNow: "나중에",
+  aheadThere: "내 앞에서 이 극장을 기다리는 사람",
+  wanted: "원하는 좌석 수",
+  wantedWithSpace: "원하는 좌석 수 (휠체어석 포함)",
+  mayClose: "이 페이지를 닫아도 순서는 유지됩니다.",
+  toldByOrganiser:
+    "연락처를 남겼다면 좌석이 배정될 때 주최 측이 알려 드립니다. 그때부터 최소 5분이 주어지니 이 브라우저에서 다시 열어 주세요.",
+  toldByPage: "호출은 이 페이지가 열려 있고 화면이 켜져 있을 때만 알 수 있습니다. 입장 시간은 최소 5분입니다.",
+  missEndsWait: "시간 안에 입장하지 않으면 좌석은 다른 분께 넘어가고 이 극장 대기는 끝납니다.",
+  stop: "그만 기다리기",
+  stopText: "지금 남은 좌석에서 고르려면 그만 기다리기를 누르세요. 번호는 그대로입니다.",
+  declineCall: "계속 기다리기",
+  declineSure: "이 좌석을 넘길까요?",
+  declineText: "좌석은 다른 분께 넘어갑니다. 같은 번호로 계속 기다리며, 이후에 나오는 좌석으로 호출됩니다.",
+  withdrawnTitle: "호출이 취소되었습니다",
+  withdrawnText: "배정되었던 좌석을 더 이상 판매하지 않습니다. 같은 번호로 계속 기다립니다.",
+  missedTitle: "호출을 놓쳤습니다",
+  missedText: "좌석 배정이 풀렸고 그 극장 대기는 끝났습니다.",
+  waitAgain: "차례가 되면 다시 기다릴 수 있습니다.",
+  notWaitingText: "지금은 신청할 수 없습니다. 번호는 유지됩니다. 이 페이지를 열어 두고 잠시 후 다시 시도하세요.",
 };
 
 /** @type {typeof en} */
@@ -94,29 +108,36 @@ const ja = {
   othersIn: (count, region) => `${region}のほかの${count}館に空席があります。`,
   others: (count) => `ほかの${count}館に空席があります。`,
   pickAnother: "ほかの劇場を選ぶ",
-  waitSure: "今回の順番を見送りますか？",
   waitFor: (venue) => `${venue}を待つ`,
   keepTurn: "このまま続ける",
-  watchingTitle: (place) => `${place}の空席を待っています`,
-  watchingText:
-    "順番は保持されます。このページを開き、画面をつけたままにしてください。空席が出ると自動で列に戻ります。画面がロックされると空席を逃します。",
-  resume: "列に戻る",
-  resumeText: "ほかの劇場を選ぶ場合は列に戻れます。今の番号では、いずれかの劇場で席が戻るまで呼ばれません。",
   cancelled: (venue) => `${venue}の上映はすべて中止になりました`,
   unlisted: (venue) => `${venue}という名前の劇場は一覧にありません`,
-  seatsBack: (venue) => `${venue}に空席が出ました`,
-  backInLine: "列に戻りました",
-  returningText: "元の番号のままです。いずれかの劇場で座席が戻るとお呼びします。画面をつけたままにしてください。",
-  missedText: "今ある空席を選ぶには、列に戻ってください。番号はそのままです。",
-  inOrderText: "元の番号のまま、順番にお呼びします。画面をつけたままにしてください。",
-  seatsGone: (venue) => `${venue}に出た空席はなくなりました`,
-  seatsGoneText:
-    "元の番号のまま列に並んでいます。順番が来たら、ほかの劇場を選ぶか、もう一度待つことができます。画面をつけたままにしてください。",
-  newPlace: "新しく並び直す",
-  newPlaceText: "席が戻るまでは、新しく並んだ人が先に入場します。並び直すと早く入れますが、今の番号は失われます。",
-  noNewPlace: "今は並び直せません。番号はそのままです。",
-  memberText:
-    "席が戻るまでは、新しく並んだ人が先に入場します。ログイン中は、列を離れて今の番号を手放さないと並び直せません。",
+  waitingTitle: (venue) => `${venue}の空席を待っています`,
+  notWaitingTitle: (venue) => `${venue}の空席待ちにはなっていません`,
+  setAside: (seats, venue) => `${venue}の${seats}席を確保しています`,
+  mayWait: "順番が来たら、この劇場の空席待ちができます。",
+  waitText: "番号は保持されます。この劇場に出た空席は、お待ちの方に番号順で確保されます。",
+  passedUp: "現在すでに人数分の空席がある回ではお呼びしません。",
+  notNow: "今はしない",
+  aheadThere: "あなたより前にこの劇場を待っている人数",
+  wanted: "希望の席数",
+  wantedWithSpace: "希望の席数（車いす席を含む）",
+  mayClose: "このページを閉じても順番は保持されます。",
+  toldByOrganiser:
+    "連絡先を登録済みなら、席が確保されたときに主催者からお知らせします。5分以上の猶予がありますので、このブラウザで開き直してください。",
+  toldByPage: "呼び出しがわかるのは、このページを開いて画面をつけている間だけです。入場までの猶予は5分以上です。",
+  missEndsWait: "時間内に入場しないと席はほかの方に回り、空席待ちは終了します。",
+  stop: "空席待ちをやめる",
+  stopText: "今ある空席から選ぶには、空席待ちをやめてください。番号はそのままです。",
+  declineCall: "待ち続ける",
+  declineSure: "この席を見送りますか？",
+  declineText: "席はほかの方に回ります。同じ番号で待ち続け、この後に出る空席でお呼びします。",
+  withdrawnTitle: "呼び出しは取り消されました",
+  withdrawnText: "確保していた席は販売できなくなりました。同じ番号で引き続きお待ちいただきます。",
+  missedTitle: "呼び出しの時間が過ぎました",
+  missedText: "席の確保は解除され、その劇場の空席待ちは終了しました。",
+  waitAgain: "順番が来たら、もう一度待つことができます。",
+  notWaitingText: "現在は受け付けられません。番号は保持されます。このページを開いたまま、後でもう一度お試しください。",
 };
 
 /** @type {typeof en} */
@@ -128,26 +149,35 @@ const zh = {
   othersIn: (count, region) => `${region}另有${count}家影院有余票。`,
   others: (count) => `另有${count}家影院有余票。`,
   pickAnother: "选择其他影院",
-  waitSure: "放弃本次机会？",
   waitFor: (venue) => `等待${venue}`,
   keepTurn: "保留本次机会",
-  watchingTitle: (place) => `正在等待${place}的座位`,
-  watchingText: "您的排队位置会保留。请保持本页面打开、屏幕常亮：一有座位，就会自动让您回到队列。锁屏会错过座位。",
-  resume: "回到队列",
-  resumeText: "您可以回到队列改选其他影院。使用现有号码，要等任一影院有座位退回才会轮到您。",
   cancelled: (venue) => `${venue}的所有场次已取消`,
   unlisted: (venue) => `列表中已没有名为${venue}的影院`,
-  seatsBack: (venue) => `${venue}又有座位了`,
-  backInLine: "您已回到队列",
-  returningText: "您的号码不变。任一影院有座位退回时就会叫到您。请保持屏幕常亮。",
-  missedText: "要选择现有的余票，请回到队列。您的号码不变。",
-  inOrderText: "您的号码不变，将按顺序叫号。请保持屏幕常亮。",
-  seatsGone: (venue) => `${venue}新出的座位已被订走`,
-  seatsGoneText: "您仍以原号码排队。轮到您时，可以改选其他影院或继续等待。请保持屏幕常亮。",
-  newPlace: "重新取号",
-  newPlaceText: "在有座位退回之前，新来的人会先于您进入。重新取号更快，但会放弃现有号码。",
-  noNewPlace: "目前无法重新取号。您的号码仍然保留。",
-  memberText: "在有座位退回之前，新来的人会先于您进入。您已登录，须先退出队列并放弃现有号码，才能重新取号。",
+  waitingTitle: (venue) => `正在等待${venue}的座位`,
+  notWaitingTitle: (venue) => `您并未在等待${venue}`,
+  setAside: (seats, venue) => `已为您在${venue}预留${seats}个座位`,
+  mayWait: "轮到您时，可以选择等待这家影院。",
+  waitText: "您的号码保留。这家影院空出的座位会按号码顺序预留给等待的人。",
+  passedUp: "目前座位已足够的场次不会再叫您。",
+  notNow: "暂不",
+  aheadThere: "排在您前面等待这家影院的人数",
+  wanted: "需要的座位数",
+  wantedWithSpace: "需要的座位数（含轮椅位）",
+  mayClose: "您可以关闭本页，位置会保留。",
+  toldByOrganiser: "如已留下联系方式，为您预留座位时主办方会通知您。届时您至少有5分钟用此浏览器打开本页。",
+  toldByPage: "只有本页打开且屏幕亮着时，您才能得知叫号。届时您至少有5分钟进入。",
+  missEndsWait: "若未按时进入，座位将让给他人，您的等待也随之结束。",
+  stop: "停止等待",
+  stopText: "要选择现有的余票，请停止等待。您的号码不变。",
+  declineCall: "继续等待",
+  declineSure: "放弃这些座位？",
+  declineText: "座位将让给他人。您以原号码继续等待，之后有座位空出时再叫您。",
+  withdrawnTitle: "您的叫号已撤回",
+  withdrawnText: "为您预留的座位已不再出售。您以原号码继续等待。",
+  missedTitle: "您错过了叫号",
+  missedText: "座位已不再为您预留，您对该影院的等待已结束。",
+  waitAgain: "轮到您时，可以再次等待。",
+  notWaitingText: "目前无法等待。您的号码保留。请保持本页打开，稍后再试。",
 };
 
 /** @type {typeof en} */
@@ -159,32 +189,41 @@ const de = {
   othersIn: (count, region) => `Andere Kinos mit Plätzen in ${region}: ${count}.`,
   others: (count) => `Andere Kinos mit Plätzen: ${count}.`,
   pickAnother: "Anderes Kino wählen",
-  waitSure: "Diese Runde auslassen?",
   waitFor: (venue) => `Auf ${venue} warten`,
   keepTurn: "Weiter wählen",
-  watchingTitle: (place) => `Sie warten auf ${place}`,
-  watchingText:
-    "Ihr Platz bleibt erhalten. Lassen Sie diese Seite offen und den Bildschirm an: Sie achtet dort auf freie Plätze und stellt Sie dann wieder an. Ein gesperrtes Telefon verpasst die Plätze.",
-  resume: "Wieder anstellen",
-  resumeText:
-    "Sie können sich wieder für jedes Kino anstellen. Mit Ihrer Nummer werden Sie erst aufgerufen, wenn irgendwo ein Platz frei wird.",
   cancelled: (venue) => `Alle Vorstellungen im ${venue} sind abgesagt`,
   unlisted: (venue) => `${venue} wird unter diesem Namen nicht mehr geführt`,
-  seatsBack: (venue) => `${venue} hat wieder Plätze`,
-  backInLine: "Sie stehen wieder an",
-  returningText:
-    "Sie haben Ihre alte Nummer und sind dran, sobald in irgendeinem Kino ein Platz frei geworden ist. Lassen Sie den Bildschirm an.",
-  missedText: "Für die Plätze, die jetzt frei sind, stellen Sie sich wieder an. Ihre Nummer bleibt.",
-  inOrderText: "Sie haben Ihre alte Nummer und werden der Reihe nach aufgerufen. Lassen Sie den Bildschirm an.",
-  seatsGone: (venue) => `Die neuen Plätze im ${venue} sind weg`,
-  seatsGoneText:
-    "Sie stehen weiter mit Ihrer alten Nummer an. Wenn Sie dran sind, können Sie ein anderes Kino wählen oder wieder warten. Lassen Sie den Bildschirm an.",
-  newPlace: "Neue Nummer ziehen",
-  newPlaceText:
-    "Wer neu kommt, ist vor Ihnen dran, bis ein Platz frei wird. Mit einer neuen Nummer geht es schneller, aber Sie geben Ihre alte auf.",
-  noNewPlace: "Eine neue Nummer gibt es gerade nicht. Sie behalten Ihre alte.",
-  memberText:
-    "Wer neu kommt, ist vor Ihnen dran, bis ein Platz frei wird. Da Sie angemeldet sind, müssten Sie für eine neue Nummer erst die Schlange verlassen und Ihre alte aufgeben.",
+  waitingTitle: (venue) => `Sie warten auf ${venue}`,
+  notWaitingTitle: (venue) => `Sie warten nicht auf ${venue}`,
+  setAside: (seats, venue) =>
+    `${venue}: ${seats === 1 ? "Ein Platz ist" : `${seats} Plätze sind`} für Sie zurückgelegt`,
+  mayWait: "Wenn Sie dran sind, können Sie auf dieses Kino warten.",
+  waitText:
+    "Sie behalten Ihre Nummer. Plätze, die dort frei werden, legen wir den Wartenden in der Reihenfolge ihrer Nummern zurück.",
+  passedUp: "Für Vorstellungen, die jetzt genug Plätze für Sie haben, werden Sie nicht aufgerufen.",
+  notNow: "Jetzt nicht",
+  aheadThere: "vor Ihnen in der Schlange für dieses Kino",
+  wanted: "Gewünschte Plätze",
+  wantedWithSpace: "Gewünschte Plätze, mit Rollstuhlplatz",
+  mayClose: "Sie können diese Seite schließen: Ihr Platz bleibt erhalten.",
+  toldByOrganiser:
+    "Wenn Sie Ihre Kontaktdaten hinterlassen haben, meldet sich der Veranstalter, sobald Plätze für Sie zurückgelegt sind. Sie haben dann mindestens fünf Minuten, um diese Seite in diesem Browser zu öffnen.",
+  toldByPage:
+    "Von Ihrem Aufruf erfahren Sie nur, solange diese Seite offen und der Bildschirm an ist. Sie haben dann mindestens fünf Minuten, um einzutreten.",
+  missEndsWait: "Treten Sie nicht rechtzeitig ein, gehen die Plätze an andere, und Ihr Warten endet.",
+  stop: "Nicht mehr warten",
+  stopText: "Um unter den jetzt freien Plätzen zu wählen, beenden Sie das Warten. Ihre Nummer bleibt.",
+  declineCall: "Weiter warten",
+  declineSure: "Auf diese Plätze verzichten?",
+  declineText:
+    "Sie gehen an andere. Sie warten mit Ihrer Nummer weiter und werden für Plätze aufgerufen, die später frei werden.",
+  withdrawnTitle: "Ihr Aufruf wurde zurückgenommen",
+  withdrawnText: "Die für Sie zurückgelegten Plätze sind nicht mehr im Verkauf. Sie warten mit Ihrer Nummer weiter.",
+  missedTitle: "Sie haben Ihren Aufruf verpasst",
+  missedText: "Die Plätze sind nicht mehr für Sie zurückgelegt, und Ihr Warten auf dieses Kino ist beendet.",
+  waitAgain: "Wenn Sie dran sind, können Sie wieder warten.",
+  notWaitingText:
+    "Das geht gerade nicht. Sie behalten Ihre Nummer. Lassen Sie diese Seite offen und versuchen Sie es später noch einmal.",
 };
 
 /** @type {typeof en} */
@@ -196,32 +235,40 @@ const es = {
   othersIn: (count, region) => `Otros cines con asientos en ${region}: ${count}.`,
   others: (count) => `Otros cines con asientos: ${count}.`,
   pickAnother: "Elige otro cine",
-  waitSure: "¿Dejar pasar este turno?",
   waitFor: (venue) => `Esperar a ${venue}`,
   keepTurn: "Mantener mi turno",
-  watchingTitle: (place) => `Esperando a ${place}`,
-  watchingText:
-    "Conservas tu puesto. Mantén esta página abierta y la pantalla encendida: vigila los asientos de ese cine y te devuelve a la cola. Con el móvil bloqueado te los pierdes.",
-  resume: "Volver a la cola",
-  resumeText:
-    "Puedes volver a la cola para cualquier cine. Con tu número, solo te llamaremos cuando se libere un asiento en alguno.",
   cancelled: (venue) => `Se han cancelado todas las sesiones de ${venue}`,
   unlisted: (venue) => `${venue} ya no figura con este nombre`,
-  seatsBack: (venue) => `Vuelve a haber asientos en ${venue}`,
-  backInLine: "Vuelves a estar en la cola",
-  returningText:
-    "Conservas tu número y te llamaremos cuando se libere un asiento en cualquier cine. Mantén la pantalla encendida.",
-  missedText: "Para los asientos que están libres ahora, vuelve a la cola. Conservas tu número.",
-  inOrderText: "Conservas tu número y te llamaremos por orden. Mantén la pantalla encendida.",
-  seatsGone: (venue) => `Los nuevos asientos de ${venue} ya no están`,
-  seatsGoneText:
-    "Sigues en la cola con tu número. En tu turno podrás elegir otro cine o volver a esperar. Mantén la pantalla encendida.",
-  newPlace: "Pedir un número nuevo",
-  newPlaceText:
-    "Quienes llegan ahora entran antes que tú, hasta que se libere un asiento. Un número nuevo es más rápido, pero renuncias al tuyo.",
-  noNewPlace: "Ahora no es posible pedir un número nuevo. Conservas el tuyo.",
-  memberText:
-    "Quienes llegan ahora entran antes que tú, hasta que se libere un asiento. Como has iniciado sesión, para tener un número nuevo tendrías que salir de la cola y renunciar al tuyo.",
+  waitingTitle: (venue) => `Esperando a ${venue}`,
+  notWaitingTitle: (venue) => `No estás esperando a ${venue}`,
+  setAside: (seats, venue) => `Te hemos apartado ${seats === 1 ? "un asiento" : `${seats} asientos`} en ${venue}`,
+  mayWait: "En tu turno, puedes esperar a este cine.",
+  waitText:
+    "Conservas tu número. Los asientos que se liberen allí se apartan para quienes esperan, por orden de número.",
+  passedUp: "No te llamaremos para las sesiones que ya tienen asientos suficientes para ti.",
+  notNow: "Ahora no",
+  aheadThere: "por delante de ti en la espera de este cine",
+  wanted: "Asientos que quieres",
+  wantedWithSpace: "Asientos que quieres, con plaza para silla de ruedas",
+  mayClose: "Puedes cerrar esta página: conservas tu puesto.",
+  toldByOrganiser:
+    "Si has dejado tus datos de contacto, el organizador te avisará cuando te apartemos asientos. Tendrás al menos cinco minutos para abrir esta página en este navegador.",
+  toldByPage:
+    "Solo sabrás que te llamamos si esta página está abierta y la pantalla encendida. Tendrás al menos cinco minutos para entrar.",
+  missEndsWait: "Si no entras a tiempo, los asientos pasan a otros y tu espera termina.",
+  stop: "Dejar de esperar",
+  stopText: "Para elegir entre los asientos libres ahora, deja de esperar. Conservas tu número.",
+  declineCall: "Seguir esperando",
+  declineSure: "¿Renunciar a estos asientos?",
+  declineText:
+    "Pasan a otros. Sigues esperando con tu número y te llamaremos para los asientos que se liberen después.",
+  withdrawnTitle: "Se ha retirado tu llamada",
+  withdrawnText: "Los asientos que te habíamos apartado ya no están a la venta. Sigues esperando con tu número.",
+  missedTitle: "Se te ha pasado la llamada",
+  missedText: "Los asientos ya no están apartados para ti y tu espera de ese cine ha terminado.",
+  waitAgain: "En tu turno, puedes volver a esperar.",
+  notWaitingText:
+    "Ahora no es posible. Conservas tu número. Mantén esta página abierta y vuelve a intentarlo más tarde.",
 };
 
 /** @type {Record<string, typeof en>} */

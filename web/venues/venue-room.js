@@ -1,18 +1,21 @@
 // @ts-check
 // What the waiting room adds in a sale at several venues: the state of the visitor's cinema, and waiting for it.
 
-import { ADMISSION_DELAY_MS, isNewcomerFaster, noteReturn, swapPlace } from "./new-place.js";
+import { CallNews } from "./call-news.js";
+import { PartyDialog } from "./party-dialog.js";
 import { roomMessages } from "./room-messages.js";
-import { findVenue, nameKey, shownVenueOf } from "./venue-name.js";
+import { findVenue, shownVenueOf } from "./venue-name.js";
 import { VenueProgramme } from "./venue-programme.js";
 import { VenueSeats } from "./venue-seats.js";
-import { VenueWatcher, seatsFor } from "./venue-watcher.js";
-import { returningScene, watchingScene } from "./wait-scenes.js";
+import { WaitFollower } from "./wait-follower.js";
+import { callScene, partyFact, waitScene } from "./wait-scenes.js";
 import { element, fill as renderIfChanged } from "../seats/element.js";
+import { beginning as formatStart } from "../seats/showings.js";
 import { chooseVenue } from "../shared/chosen-venue.js";
+import { organiserUrl } from "../shared/onward.js";
 import { Problem } from "../shared/session.js";
-import { shownVenue } from "../shared/showing-name.js";
-import { number } from "../shared/words.js";
+import { showingName, shownVenue } from "../shared/showing-name.js";
+import { clock, number } from "../shared/words.js";
 
 /**
  * @typedef {object} Page
@@ -20,47 +23,47 @@ import { number } from "../shared/words.js";
  * @property {import("../seats/auditorium.js").Auditorium} auditorium
  * @property {import("../seats/programme-view.js").ProgrammeView} programme
  * @property {() => void} onChange
- * @property {(secret: string) => Promise<void>} onNewPlace
+ * @property {(seats: number) => void} onCall The page has selected the showing in which `seats` are set aside.
  *
  * @typedef {import("./venue-chooser.js").Venue} Venue
  * @typedef {import("../waiting-room/visit.js").OnRetry} OnRetry
+ * @typedef {import("../shared/stored-wait.js").Wait} Wait
  */
 
 /** The scenes of a visitor who still has to find seats, while they are on sale. */
 const SCENES_WITH_SEATS = ["open", "waiting", "queued", "estimated", "paused", "sold-out", "turn", "inside"];
 const MAX_NAMED_VENUES = 5;
+const DEFAULT_PARTY_SIZE = 2;
 const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
-
-/** That every cinema is sold out matters more than her return, so the page's own scene stays.
- * @param {import("./venue-watcher.js").Wait} wait @param {string} scene @param {{sold_out: boolean}} status */
-const isReturning = ({ phase, hasLostSeats }, scene, status) =>
-  (phase === "resumed" || hasLostSeats) && (scene === "away" || (scene === "sold-out" && !status.sold_out));
 
 export class VenueRoom {
   #page;
   #seats;
   #programme;
-  #watcher;
+  #follower;
+  #callNews;
+  #partyDialog = new PartyDialog();
   #news = element("div", { id: "venue-news", class: "message", role: "status", hidden: true });
   #tag = "en";
   /** @type {string | undefined} */
   #ticketState;
-  #waitState = "";
   /** The cinema whose alternatives have been shown. The visitor can then go back to its halls. */
   #knownSoldOut = "";
-  /** Set while a visitor who has stopped watching waits to be admitted.
-   * @type {(import("./new-place.js").Return & {isRefused?: boolean}) | null} */
-  #returned = null;
+  /** The showing of the call that the page has led the visitor to. @type {string | undefined} */
+  #calledShowing;
+  /** The cinema that the visitor has asked in vain to wait for, until their next turn. */
+  #refusedVenue = "";
 
   /** @param {Page} page */
   constructor(page) {
     this.#page = page;
     this.#seats = new VenueSeats(page);
     this.#programme = new VenueProgramme(page, this.#seats);
-    this.#watcher = new VenueWatcher(page.visit, page.onChange);
+    this.#follower = new WaitFollower(page.visit, page.onChange);
+    this.#callNews = new CallNews(page.visit, page.onChange);
 
     page.programme.venues = this.#programme;
-    this.#watcher.listen();
+    this.#follower.listen();
   }
 
   get isWide() {
@@ -76,23 +79,13 @@ export class VenueRoom {
   /** Call it before the page computes its scene. */
   follow() {
     const { auditorium, programme, visit } = this.#page;
-    this.#watcher.follow();
+    this.#follower.follow();
+    this.#callNews.follow();
 
-    // The watcher has its own counts, and the page must not contradict them with older ones.
-    const { phase, hasSeats, hasLostSeats } = visit.place.awaited ?? {};
-    const waitState = [phase, hasSeats, hasLostSeats].join();
-    if (this.#waitState && this.#waitState !== waitState) this.#seats.reload();
-    this.#waitState = waitState;
-
-    // A waiting page's counts can be a minute old.
     const state = visit.place.ticket?.state;
-    if (state === "admitted" && this.#ticketState !== state) {
-      this.#seats.reload();
-      if (!visit.feed.live) void auditorium.refresh(visit.place.ticket.as_of);
-      if (visit.place.awaited) programme.request();
-    }
-    this.#ticketState = state;
-    this.#followReturn();
+    if (state !== this.#ticketState) this.#onTicketState(state);
+    this.#followCall();
+    if (visit.place.awaited) return;
 
     // A visitor who is inside keeps the seat map that they are looking at, and so does one whose showing is cancelled,
     // because its notice is there. The counts can tell of a cancellation before the list of showings does.
@@ -105,114 +98,155 @@ export class VenueRoom {
     }
   }
 
+  /** @param {string | undefined} state */
+  #onTicketState(state) {
+    const { auditorium, visit } = this.#page;
+    const hasLostTurn = visit.place.isWaitingForVenue && ["admitted", "inside"].includes(this.#ticketState ?? "");
+    this.#ticketState = state;
+    // The question was about a turn or a place that the visitor no longer has.
+    this.#partyDialog.close();
+
+    // A waiting page's counts can be a minute old.
+    if (state === "admitted" || hasLostTurn) this.#seats.reload();
+    if (state !== "admitted") return;
+    this.#refusedVenue = "";
+    if (!visit.feed.live) void auditorium.refresh(visit.place.ticket.as_of);
+  }
+
+  /** Selects the showing of a call, once. A showing that has just been added can be missing from the list. */
+  #followCall() {
+    const { auditorium, programme, visit, onCall } = this.#page;
+    const wait = visit.place.awaited;
+    if (!wait?.call) this.#calledShowing = undefined;
+    if (!wait?.call || wait.call.showing === this.#calledShowing || !auditorium.showingOf(wait.call.showing)) return;
+
+    const { showing, seats } = wait.call;
+    this.#calledShowing = showing;
+    // The wait may have begun on another device.
+    chooseVenue(wait.venue);
+    if (wait.wheelchair) visit.session.remember("wheelchair", true);
+    // Selecting a showing renders the page, which is rendering now.
+    queueMicrotask(() => {
+      programme.startOver();
+      auditorium.pick(showing);
+      onCall(seats);
+    });
+  }
+
   /** Adds to the page's scene, and renders the news about the visitor's cinema.
    * @param {any} shown @param {string} tag @param {any} pageWords */
   render(shown, tag, pageWords) {
     this.#tag = tag;
     this.#programme.tag = tag;
     const wait = this.#page.visit.place.awaited;
+    const isWaiting = shown.name === "venue-wait";
+    const call = ["turn", "inside"].includes(shown.name) ? wait?.call : undefined;
 
-    if (wait && shown.name === "watching") this.#showWatching(shown, wait, pageWords);
-    else if (wait && isReturning(wait, shown.name, this.#page.visit.status)) this.#showReturning(shown, wait);
-    else if (SCENES_WITH_SEATS.includes(shown.name)) this.#showVenue(shown);
+    if (wait && isWaiting) this.#showWait(shown, wait, pageWords);
+    else if (wait && call) this.#showCall(shown, { ...call, venue: this.#nameOf(wait.venue) }, pageWords);
+    else if (SCENES_WITH_SEATS.includes(shown.name)) this.#showVenue(shown, pageWords);
+    if (shown.waits || shown.name === "spent") shown.access = this.#setback(shown.name) ?? shown.access;
 
+    if (wait && call && shown.name === "inside") return this.#renderCallNews(wait, call);
     // A cinema whose showings are all cancelled is no longer one of the sale's.
-    const awaited = wait ? (this.#seats.find(wait.venue) ?? { ...this.#withNames(wait), region: null }) : undefined;
-    const venue = shown.name === "watching" ? awaited : this.venue;
-    const isAboutSeats = ["watching", "returning", ...SCENES_WITH_SEATS].includes(shown.name);
-    this.#renderNews(isAboutSeats && document.body.dataset.view !== "mine" ? venue : undefined, shown.name);
+    const venue = wait && isWaiting ? (this.#seats.find(wait.venue) ?? this.#unlisted(wait.venue)) : this.venue;
+    const isAboutSeats = isWaiting || (SCENES_WITH_SEATS.includes(shown.name) && !call);
+    this.#renderNews(isAboutSeats && document.body.dataset.view !== "mine" ? venue : undefined, shown);
   }
 
   /**
-   * Asks whether to give up the turn and wait for the cinema on the screen.
-   * @param {(title: string, text: string, stay: string, go: string) => Promise<boolean>} confirm
+   * Asks for the party, and then waits for the cinema on the screen.
+   * @param {any} words The language's messages.
+   * @param {number} maxSeats
    * @param {(start: (onRetry: OnRetry) => Promise<void>) => void} run
    */
-  async confirmWait(confirm, run) {
-    const { auditorium, programme } = this.#page;
+  async askToWait({ page: pageWords, seats: seatWords }, maxSeats, run) {
+    const { session } = this.#page.visit;
     const words = roomMessages[this.#tag];
-    const { venue = "" } = this.venue ?? {};
-    const showing = programme.isOpen ? undefined : auditorium.showingOf(auditorium.showing);
-    const target = { venue, hall: showing?.hall ?? showing?.plan ?? null, wheelchair: this.#seats.wheelchair };
-    const wasSoldOut = Boolean(this.venue && this.#isSoldOut(this.venue));
+    const { venue } = this;
+    if (!venue) return;
 
-    if (
-      !(await confirm(
-        words.waitSure,
-        `${words.watchingText} ${words.resumeText}`,
-        words.keepTurn,
-        words.waitFor(shownVenueOf(auditorium.showings, venue)),
-      ))
-    )
-      return;
+    const wasSoldOut = this.#isSoldOut(venue);
+    const texts = {
+      title: this.#ticketState === "waiting" ? words.waitFor(shownVenue(venue)) : pageWords.declineSure,
+      text: wasSoldOut ? words.waitText : `${words.waitText} ${words.passedUp}`,
+      count: seatWords.bestCount,
+      wheelchair: seatWords.wheelchair,
+      go: words.waitFor(shownVenue(venue)),
+      stay: words.notNow,
+    };
+    const suggested = {
+      seats: session.recall("wish")?.count ?? DEFAULT_PARTY_SIZE,
+      wheelchair: this.#seats.wheelchair,
+    };
+    const party = await this.#partyDialog.ask(texts, suggested, maxSeats);
+    if (!party) return;
 
-    // The programme opens at the visitor's cinema when they are called for it.
-    chooseVenue(venue);
-    run(async (onRetry) => {
-      const counts = await this.#watcher.read(venue);
-
-      // Seats that came back while she read the question would not end her wait, so she keeps her turn for them.
-      if (wasSoldOut && counts && seatsFor(counts, { ...target, hall: null }) > 0) return void this.#seats.reload();
-      await this.#watcher.start(target, counts, onRetry);
-    });
+    chooseVenue(venue.venue);
+    session.remember("wheelchair", party.wheelchair);
+    run((onRetry) => this.#startWait(venue, party, wasSoldOut, onRetry));
   }
 
-  /** Swaps a skipped guest's number for a new place. @param {OnRetry} onRetry */
-  async takeNewPlace(onRetry) {
-    const { visit, programme, onNewPlace } = this.#page;
-    const onJoined = async (/** @type {string} */ secret) => {
-      await onNewPlace(secret);
-      programme.request();
-    };
+  /** @param {Venue} venue @param {import("./party-dialog.js").Party} party @param {boolean} wasSoldOut
+   * @param {OnRetry} onRetry */
+  async #startWait(venue, party, wasSoldOut, onRetry) {
+    const { visit } = this.#page;
+
+    // Nobody is called for seats that were free when their wait began, so the visitor keeps the turn for them.
+    if (wasSoldOut && this.#ticketState !== "waiting") {
+      await this.#seats.load();
+      if ((this.#seats.counter()?.(venue) ?? 0) >= party.seats) return;
+    }
 
     try {
-      await swapPlace(visit, onJoined, onRetry);
+      await visit.decline(onRetry, { venue: venue.venue, ...party });
+      this.#refusedVenue = visit.place.awaited ? "" : venue.venue;
     } catch (problem) {
-      if (!this.#returned || !(problem instanceof Problem) || problem.status === 0) throw problem;
-      this.#returned.isRefused = true;
+      if (problem instanceof Problem) this.#refusedVenue = venue.venue;
+      throw problem;
     }
   }
 
-  #followReturn() {
-    const { visit, onChange } = this.#page;
-    const { awaited: wait, ticket, hasDeclined } = visit.place;
-    const hasAsked = wait?.phase === "resumed" && !wait.hasSeats && !wait.hasLostSeats;
-    if (!ticket) return;
-
-    if (!hasAsked || !hasDeclined || ticket.state !== "waiting") {
-      this.#returned = null;
-      if (visit.session.recall("returned")) visit.session.forget("returned");
-    } else if (!this.#returned) {
-      // A reload must not forget who has passed her since.
-      this.#returned = visit.session.recall("returned") ?? noteReturn(visit.status, Date.now());
-      visit.session.remember("returned", this.#returned);
-      setTimeout(() => visit.refreshTicket().then(onChange), ADMISSION_DELAY_MS);
-    }
+  /** Asks whether to pass up the seats of a call.
+   * @param {(title: string, text: string, stay: string, go: string) => Promise<boolean>} confirm */
+  confirmDecline(confirm) {
+    const words = roomMessages[this.#tag];
+    return confirm(words.declineSure, words.declineText, words.keepTurn, words.declineCall);
   }
 
-  /** @returns {import("./wait-scenes.js").NewPlace} */
-  get #newPlace() {
-    const { session, status } = this.#page.visit;
-    if (!this.#returned || !isNewcomerFaster(this.#returned, status, Date.now())) return null;
-
-    // A join with a member's claim would only take over the place that they have.
-    if (session.person !== null || session.guest) return "member";
-    if (status.rules.claim_needed || status.rules.presale) return null;
-    return this.#returned.isRefused ? "refused" : "offered";
+  /** A wait has the venue's id, so that it outlasts a rename. @param {string} id */
+  #nameOf(id) {
+    return shownVenueOf(this.#page.auditorium.showings, id);
   }
 
-  /** A wait stores only ids, so that it outlasts a rename. @param {import("./venue-watcher.js").Wait} wait */
-  #withNames(wait) {
-    const { showings } = this.#page.auditorium;
-    const atVenue = showings.filter(({ venue }) => nameKey(venue) === nameKey(wait.venue));
-    const inHall = atVenue.find(({ hall, plan }) => nameKey(hall ?? plan) === nameKey(wait.hall));
+  /** @param {string} venue @returns {Venue} */
+  #unlisted(venue) {
+    return { venue, venue_name: this.#nameOf(venue), region: null };
+  }
 
-    return { ...wait, venue_name: atVenue[0]?.venue_name, hall_name: inHall?.hall_name };
+  /** A heading and a text about what has gone wrong with the visitor's wait, if anything.
+   * @param {string} scene @returns {[string, string] | undefined} */
+  #setback(scene) {
+    const words = roomMessages[this.#tag];
+    const { awaited } = this.#page.visit.place;
+    const { lost } = this.#callNews;
+
+    if (awaited) return lost === "withdrawn" ? [words.withdrawnTitle, words.withdrawnText] : undefined;
+    if (this.#refusedVenue) return [words.notWaitingTitle(this.#nameOf(this.#refusedVenue)), words.notWaitingText];
+    if (lost !== "missed") return undefined;
+    return [
+      words.missedTitle,
+      ["turn", "spent"].includes(scene) ? words.missedText : `${words.missedText} ${words.waitAgain}`,
+    ];
   }
 
   /** @param {Venue} venue */
   #isSoldOut(venue) {
-    return this.#seats.counter()?.(venue) === 0;
+    const { auditorium, programme } = this.#page;
+    // The seat map is newer than the counts.
+    const isOnMap =
+      this.#ticketState === "inside" && !programme.isOpen && Boolean(auditorium.hall) && venue === this.venue;
+    return this.#seats.counter()?.(venue) === 0 && !(isOnMap && !auditorium.isOff && !auditorium.isSoldOut);
   }
 
   /** @param {any} shown @param {Venue} [venue] */
@@ -221,48 +255,79 @@ export class VenueRoom {
     if (seats) shown.facts.unshift([roomMessages[this.#tag].leftAt(shownVenue(venue)), number(this.#tag, seats)]);
   }
 
-  /** @param {any} shown */
-  #showVenue(shown) {
+  /** @param {any} shown @param {any} pageWords */
+  #showVenue(shown, pageWords) {
     const { venue } = this;
-    const { status } = this.#page.visit;
-    const words = roomMessages[this.#tag];
+    const { place, status } = this.#page.visit;
     if (!venue) return;
 
     if (shown.facts.length > 0) this.#showSeatsLeft(shown, venue);
 
-    const mayDecline = shown.name === "turn" ? status.rules.decline : shown.mayDecline;
-    if (this.isWide && mayDecline && (shown.second?.does === "decline" || (this.#isSoldOut(venue) && !shown.second))) {
-      shown.second = { does: "waitForVenue", text: words.waitFor(shownVenue(venue)) };
+    const hasTurn = shown.name === "turn" || shown.mayDecline;
+    // A turn with a wait is a call whose details have not arrived yet.
+    if (!status.rules.decline || place.awaited || !(hasTurn || place.hasDeclined)) return;
+
+    const wait = { does: "waitForVenue", text: roomMessages[this.#tag].waitFor(shownVenue(venue)) };
+    if (this.#isSoldOut(venue)) {
+      shown.second = shown.name === "turn" ? { does: "enter", text: pageWords.enter } : shown.action;
+      shown.action = wait;
+    } else if (this.isWide && shown.second?.does === "decline") {
+      shown.second = wait;
     }
   }
 
-  /** @param {any} shown @param {import("./venue-watcher.js").Wait} wait @param {any} pageWords */
-  #showWatching(shown, wait, pageWords) {
-    const { missedTurns, place, status } = this.#page.visit;
-    const state = { status, missed: missedTurns.count ?? 0, hasDeclined: place.hasDeclined };
+  /** @param {any} pageWords */
+  #situation(pageWords) {
+    const { session, status } = this.#page.visit;
+    return { tag: this.#tag, pageWords, isLastChance: (session.latestDetails?.missed ?? 0) >= status.rules.misses };
+  }
 
-    Object.assign(shown, watchingScene(this.#withNames(wait), state, this.#tag, pageWords));
+  /** @param {any} shown @param {Wait} wait @param {any} pageWords */
+  #showWait(shown, wait, pageWords) {
+    const { session, status } = this.#page.visit;
+    const situation = {
+      ...this.#situation(pageWords),
+      isPaused: status.state === "paused",
+      isSaved: session.isSaved,
+      hasContactForm: organiserUrl("waitlist") !== null,
+    };
+
+    Object.assign(shown, waitScene({ ...wait, venue: this.#nameOf(wait.venue) }, situation));
+    shown.facts.unshift(partyFact(wait, this.#tag));
     this.#showSeatsLeft(shown, this.#seats.find(wait.venue));
   }
 
-  /** @param {any} shown @param {import("./venue-watcher.js").Wait} wait */
-  #showReturning(shown, wait) {
-    const state = { hasDeclined: this.#page.visit.place.hasDeclined, newPlace: this.#newPlace };
+  /** @param {any} shown @param {{venue: string, seats: number}} call @param {any} pageWords */
+  #showCall(shown, call, pageWords) {
+    const { place, session } = this.#page.visit;
+    const scene = callScene(call, this.#situation(pageWords));
+    if (shown.name === "inside") return void Object.assign(shown, { second: shown.mayDecline ? scene.second : null });
 
-    Object.assign(shown, returningScene(this.#withNames(wait), state, this.#tag));
+    // The page shows no deadline while its status, which can be older than the call, says that all is sold out.
+    const { enter_by: enterBy } = place.ticket;
+    Object.assign(shown, scene, { figure: enterBy ? clock(Date.parse(enterBy) - session.now()) : null });
   }
 
-  /** @param {Venue | undefined} venue @param {string} scene */
-  #renderNews(venue, scene) {
+  /** @param {Wait} wait @param {{showing: string, seats: number}} call */
+  #renderCallNews(wait, { showing, seats }) {
+    const { auditorium, programme } = this.#page;
+    const words = roomMessages[this.#tag];
+    const details = auditorium.showingOf(showing);
+    const isOnScreen = !programme.isOpen && auditorium.showing === showing;
+    const when = details && !isOnScreen && `${formatStart(this.#tag, details)} · ${showingName(this.#tag, details)}`;
+
+    this.#placeNews(true, programme.isOpen);
+    this.#fillNews(words.setAside(seats, this.#nameOf(wait.venue)), [when || ""]);
+  }
+
+  /** @param {Venue | undefined} venue @param {any} shown */
+  #renderNews(venue, { name: scene, action }) {
     const { auditorium, programme, visit } = this.#page;
     const words = roomMessages[this.#tag];
+    const isWaiting = scene === "venue-wait";
     const isShown = Boolean(venue && this.#isSoldOut(venue) && !visit.status.sold_out);
-    const isAboveProgramme = programme.isOpen && scene !== "watching";
 
-    this.#news.hidden = !isShown;
-    document.body.classList.toggle("shows-alternatives", isShown && isAboveProgramme);
-    const parent = isAboveProgramme ? $("programme") : $("explanation").parentElement;
-    if (this.#news.parentElement !== parent) parent?.prepend(this.#news);
+    this.#placeNews(isShown, programme.isOpen && !isWaiting);
     if (!venue || !isShown) return;
 
     const { venues, region } = this.#seats.alternativesTo(venue);
@@ -271,14 +336,29 @@ export class VenueRoom {
     // Staff may have moved all its showings to another venue.
     const gone = findVenue(auditorium.showings, venue.venue) ? words.cancelled : words.unlisted;
     const title = (this.#seats.find(venue.venue) ? soldOut : gone)(shownVenue(venue));
-    const others = region ? words.othersIn(count, region) : words.others(count);
-    const text = [!["open", "inside"].includes(scene) && words.placeCounts, others].filter(Boolean).join(" ");
+    const others = venues.length > 0 && (region ? words.othersIn(count, region) : words.others(count));
+    const mayWaitLater =
+      visit.status.rules.decline && !isWaiting && action?.does !== "waitForVenue" && scene !== "inside";
+    const text = [mayWaitLater && words.mayWait, !["open", "inside"].includes(scene) && words.placeCounts, others];
     // While the visitor waits for their cinema, no programme names the others.
-    const named = scene === "watching" ? venues.slice(0, MAX_NAMED_VENUES).map(shownVenue) : [];
-    const names = named.sort().join(" · ");
-    renderIfChanged(this.#news, [title, text, names], () => [
+    const named = isWaiting ? venues.slice(0, MAX_NAMED_VENUES).map(shownVenue) : [];
+    this.#fillNews(title, [text.filter(Boolean).join(" "), named.sort().join(" · ")]);
+  }
+
+  /** @param {boolean} isShown @param {boolean} isAboveProgramme */
+  #placeNews(isShown, isAboveProgramme) {
+    this.#news.hidden = !isShown;
+    document.body.classList.toggle("shows-alternatives", isShown && isAboveProgramme);
+
+    const parent = isAboveProgramme ? $("programme") : $("explanation").parentElement;
+    if (this.#news.parentElement !== parent) parent?.prepend(this.#news);
+  }
+
+  /** @param {string} title @param {string[]} lines */
+  #fillNews(title, lines) {
+    renderIfChanged(this.#news, [title, lines], () => [
       element("b", {}, title),
-      ...[text, names].filter(Boolean).map((line) => element("p", {}, line)),
+      ...lines.filter(Boolean).map((line) => element("p", {}, line)),
     ]);
   }
 }

@@ -2,8 +2,8 @@
 // The venues of an opening, with the seats left at each. All visitors poll the same cacheable URL.
 
 import { nameKey } from "./venue-name.js";
-import { usableSeats } from "./venue-watcher.js";
 import { pause, pollIn } from "../shared/session.js";
+import { lessSetAside } from "../shared/stored-wait.js";
 
 const MIN_POLL_MS = 5_000;
 /** Waiting visitors reload the seats left this many times less often than the status. */
@@ -11,7 +11,7 @@ const WAITING_POLL_FACTOR = 2;
 
 /**
  * @typedef {import("./venue-chooser.js").Venue} Venue
- * @typedef {import("./venue-watcher.js").Seats} Seats
+ * @typedef {{seats_left: number, available: number, set_aside?: number}} Seats
  */
 
 export class VenueSeats {
@@ -63,7 +63,14 @@ export class VenueSeats {
   counter() {
     const counts = this.#counts;
     const { wheelchair } = this;
-    return counts && ((/** @type {Venue} */ { venue }) => usableSeats(counts.get(nameKey(venue)), wheelchair));
+    const wait = this.#page.visit.place.awaited;
+    if (!counts) return null;
+
+    return (/** @type {Venue} */ { venue }) => {
+      const seats = counts.get(nameKey(venue));
+      const own = wait?.call && nameKey(wait.venue) === nameKey(venue) ? wait.call.seats : 0;
+      return lessSetAside((wheelchair ? seats?.seats_left : seats?.available) ?? 0, seats?.set_aside, own);
+    };
   }
 
   /** Whether a venue has a showing on sale, by the latest counts. @param {Venue} venue */
@@ -74,7 +81,7 @@ export class VenueSeats {
   /** Whether a venue has reserved wheelchair spaces left. @param {Venue} venue */
   hasSpaces({ venue }) {
     const seats = this.#counts?.get(nameKey(venue));
-    return Boolean(seats && seats.seats_left > seats.available);
+    return Boolean(seats && seats.seats_left > Math.max(seats.available, seats.set_aside ?? 0));
   }
 
   /** The other venues with seats, most seats first. They are those of `home`'s region, unless it has none.
@@ -91,18 +98,21 @@ export class VenueSeats {
     this.#wakeController.abort();
   }
 
-  async #poll() {
+  async load() {
     const { visit, onChange } = this.#page;
+    const found = await visit.session.request("GET", `${visit.session.base}/venues`).catch(() => null);
+
+    this.isWide = found?.wide ?? this.isWide;
+    this.#counts = found && new Map(found.venues.map((/** @type {Venue} */ seats) => [nameKey(seats.venue), seats]));
+    onChange();
+  }
+
+  async #poll() {
+    const { visit } = this.#page;
 
     for (;;) {
       this.#wakeController = new AbortController();
-      if (!document.hidden && visit.status.state !== "closed") {
-        const found = await visit.session.request("GET", `${visit.session.base}/venues`).catch(() => null);
-        this.isWide = found?.wide ?? this.isWide;
-        this.#counts =
-          found && new Map(found.venues.map((/** @type {Venue} */ seats) => [nameKey(seats.venue), seats]));
-        onChange();
-      }
+      if (!document.hidden && visit.status.state !== "closed") await this.load();
 
       const hasTurn = ["admitted", "inside"].includes(visit.place.ticket?.state);
       const intervalMs = hasTurn ? 0 : WAITING_POLL_FACTOR * visit.status.poll_after_ms;

@@ -1,61 +1,66 @@
 // @ts-check
-// What the page says to a visitor who waits for their cinema, or has returned from that wait, as pure functions.
+// What the page says to a visitor who waits for their cinema, or is called for it, as pure functions.
 
 import { roomMessages } from "./room-messages.js";
-import { shownHall, shownVenue } from "../shared/showing-name.js";
-import { sentences } from "../shared/words.js";
+import { number, sentences } from "../shared/words.js";
 
 /**
- * @typedef {import("./venue-watcher.js").Wait & {venue_name?: string, hall_name?: string}} Wait
- * @typedef {"offered" | "refused" | "member" | null} NewPlace What to say about newcomers getting in sooner.
+ * @typedef {import("../shared/stored-wait.js").Wait} Wait Its `venue` is the name to display.
+ *
+ * @typedef {object} Situation
+ * @property {string} tag
+ * @property {any} pageWords
+ * @property {boolean} isLastChance Whether a miss would end the visitor's place.
  */
 
 /**
  * @param {Wait} wait
- * @param {{status: any, missed: number, hasDeclined: boolean}} state `hasDeclined` is false after a missed turn, which
- *   ends the skip.
- * @param {string} tag @param {any} pageWords
+ * @param {Situation & {isPaused: boolean, isSaved: boolean, hasContactForm: boolean}} situation
  */
-export function watchingScene(wait, { status, missed, hasDeclined }, tag, pageWords) {
+export function waitScene(wait, { tag, pageWords, isLastChance, isPaused, isSaved, hasContactForm }) {
   const words = roomMessages[tag];
-  const isLastChance = missed > 0 && missed >= status.rules.misses;
+  const ahead = number(tag, wait.ahead);
+  // Without storage, the link in a message would not lead back to the visitor's place.
+  const offersContact = hasContactForm && isSaved;
+  const text = sentences([
+    isPaused && pageWords.pausedTitle,
+    isSaved && words.mayClose,
+    offersContact ? words.toldByOrganiser : words.toldByPage,
+    isLastChance ? pageWords.turnLast : words.missEndsWait,
+    words.stopText,
+  ]);
 
   return {
-    headline: words.watchingTitle([shownVenue(wait), shownHall(wait)].filter(Boolean).join(" · ")),
-    label: words.watchingText,
-    news: words.watchingText,
-    text: sentences([
-      status.state === "paused" && pageWords.pausedTitle,
-      isLastChance && `${pageWords.missedTitle}. ${pageWords.missedLast}`,
-      hasDeclined ? words.resumeText : words.missedText,
-    ]),
-    action: { does: "resume", text: words.resume },
+    headline: words.waitingTitle(wait.venue),
+    figure: ahead,
+    label: words.aheadThere,
+    text,
+    action: offersContact ? { does: "leaveContact", text: pageWords.waitlistContact } : null,
+    second: { does: "stopWaiting", text: words.stop },
+    mayClose: isSaved,
   };
 }
 
-/**
- * @param {Wait} wait
- * @param {{hasDeclined: boolean, newPlace: NewPlace}} state
- * @param {string} tag
- */
-export function returningScene(wait, { hasDeclined, newPlace }, tag) {
+/** @param {Wait} wait @param {string} tag @returns {[string, string]} */
+export function partyFact({ seats, wheelchair }, tag) {
   const words = roomMessages[tag];
-  const scene = { name: "returning", light: "calm" };
-  const venue = shownVenue(wait);
+  return [wheelchair ? words.wantedWithSpace : words.wanted, number(tag, seats)];
+}
 
-  if (wait.hasLostSeats) {
-    return { ...scene, headline: words.seatsGone(venue), text: words.seatsGoneText, news: words.seatsGoneText };
-  }
-  if (wait.hasSeats) return { ...scene, headline: words.seatsBack(venue), text: words.inOrderText };
+/** The turn of a visitor for whom `seats` are set aside.
+ * @param {{venue: string, seats: number}} call @param {Situation} situation */
+export function callScene({ venue, seats }, { tag, pageWords, isLastChance }) {
+  const words = roomMessages[tag];
+  const setAside = words.setAside(seats, venue);
 
-  const advice =
-    newPlace && { offered: words.newPlaceText, refused: words.noNewPlace, member: words.memberText }[newPlace];
   return {
-    ...scene,
-    headline: words.backInLine,
-    label: advice,
-    news: advice,
-    text: hasDeclined ? words.returningText : words.inOrderText,
-    ...(newPlace && newPlace !== "member" && { action: { does: "newPlace", text: words.newPlace } }),
+    headline: pageWords.turnTitle,
+    label: sentences([setAside, pageWords.toEnter]),
+    text: isLastChance ? pageWords.turnLast : words.missEndsWait,
+    news: setAside,
+    spoken: sentences([pageWords.turnTitle, setAside, pageWords.toEnter]),
+    action: { does: "enter", text: pageWords.enter },
+    second: { does: "declineCall", text: words.declineCall },
+    hasOwnShowing: true,
   };
 }

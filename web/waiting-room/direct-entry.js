@@ -5,10 +5,10 @@
 /** How long after tapping the join button the visitor is assumed to be still looking at the page. */
 const PRESENT_FOR_MS = 20_000;
 
-/** @typedef {{state: string, sold_out: boolean, serving_number: number, admitted: number, inside: number, rate: {capacity: number}}} Status */
+/** @typedef {{state: string, sold_out: boolean, serving_number: number, admitted: number, called?: number, inside: number, rate: {capacity: number}}} Status */
 
-/** @param {Status} status */
-export const isWindowFull = ({ admitted, inside, rate }) => admitted + inside >= rate.capacity;
+/** Visitors who are called for their venue take no room until they enter. @param {Status} status */
+export const isWindowFull = ({ admitted, called = 0, inside, rate }) => admitted - called + inside >= rate.capacity;
 
 export class DirectEntry {
   #until = 0;

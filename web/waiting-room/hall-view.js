@@ -28,7 +28,7 @@ const SCENES_WITHOUT_HALL = [
   "source-blocked",
   "deferred",
   "removed",
-  "watching",
+  "venue-wait",
   "too-late",
 ];
 

@@ -25,8 +25,6 @@ export class Heartbeat {
   #isStopped = false;
   /** The last heartbeat's outcome; null while none are sent. @type {HeartbeatOutcome} */
   outcome = null;
-  /** The latest heartbeat's request. @type {Promise<any> | undefined} */
-  request;
 
   /**
    * @param {Pick<import("../shared/session.js").Session, "heartbeat" | "now">} session
@@ -90,13 +88,12 @@ export class Heartbeat {
   /** Sends one heartbeat, and returns the milliseconds until the next. */
   async #send() {
     const { place } = this;
-    if (!place.isLive || place.isSilent) {
+    if (!place.needsHeartbeats) {
       this.#report(null);
       return RETRY_DELAY_MS;
     }
     try {
-      this.request = this.session.heartbeat();
-      const response = await this.request;
+      const response = await this.session.heartbeat();
       const { state, next_in_s: nextInS, as_of: asOf } = response;
       this.#report(response.interrupted ? "failed" : "answered");
       place.views.noteHeartbeat(response);

@@ -28,7 +28,7 @@ export class MissedTurns {
     this.count = turn && Date.now() - this.joinedAt < MIN_TURN_MS ? 0 : null;
     if (!turn || this.count === 0) return;
     try {
-      const { missed } = await this.session.command("POST", "/details", { body: {} });
+      const { missed } = await this.session.details();
       if (turn !== this.#askedFor) return;
       this.count = missed;
       this.onChange();

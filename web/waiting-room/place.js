@@ -5,12 +5,17 @@ import { backDelayMs, estimateRank } from "./rank.js";
 import { ViewHealth } from "./view-health.js";
 import { isOlder, newest } from "../shared/as-of.js";
 import { Problem, isTicketOver, longestPollIn, pause, pollIn } from "../shared/session.js";
+import { currentWait, storeWait } from "../shared/stored-wait.js";
 
 const QUEUED = ["waiting", "away"];
 const UNDRAWN = ["scheduled", "drawing"];
 const AGAIN_MS = 5_000;
 /** The `poll_after_ms` of a visitor who is inside. */
 const INSIDE_POLL_MS = 10_000;
+/** No status announces a call, so a visitor who waits for a venue polls: this often for each place from its front, and
+ * several times within the five minutes of the shortest call. */
+const VENUE_POLL_MS = 3_000;
+const MAX_VENUE_POLL_MS = 48_000;
 /** For so long it is told why a position rose. */
 const RISEN_MS = 60_000;
 /** A visitor whose number arrives sooner than this is not shown an estimate. */
@@ -103,22 +108,22 @@ export class Place {
   /** Whether the visitor has passed up the free seats since their last admission. */
   get hasDeclined() { return this.session.recall("declined") === true; }
 
-  /** The visitor's wait for one venue, if any. All tabs share it.
-   * @returns {import("../venues/venue-watcher.js").Wait | null} */
-  get awaited() {
-    const wait = this.session.recall("awaited");
-    return wait?.ticket === this.session.ticket && this.isLive ? wait : null;
-  }
+  /** The visitor's wait for one venue, if any. It lasts through a call, until the first hold. */
+  get awaited() { return this.isLive ? currentWait(this.session) : null; }
 
-  get isWatching() { return this.awaited?.phase === "watching"; }
+  /** Whether the visitor waits for a venue, and has not been called. */
+  get isWaitingForVenue() { return Boolean(this.awaited) && QUEUED.includes(this.ticket?.state); }
 
-  /** Whether heartbeats must stop, because one would return a visitor who waits for a venue to the queue. */
-  get isSilent() { return this.awaited?.silentFrom <= this.session.now(); }
+  /** The server keeps a wait for a venue without heartbeats. While the views are down, only they can tell of a call. */
+  get needsHeartbeats() { return this.isLive && !(this.awaited && this.ticket?.state === "waiting" && !this.views.isDown); }
 
-  /** Gives the turn back and keeps the number. Resolves to the response's `as_of`. */
-  async decline(onTrouble, goesAway = false, venue = "") {
-    const declined = await this.session.decline(onTrouble, goesAway, venue);
+  /** Gives the turn back and keeps the number. `wait` has a venue to wait for, and the party. Resolves to the
+   * response's `as_of`. */
+  async decline(onTrouble, wait) {
+    const { waits_for: waitsFor, ...declined } = await this.session.decline(onTrouble, wait);
+    storeWait(this.session, { waits_for: waitsFor, as_of: declined.as_of });
     this.session.remember("declined", true);
+    if (waitsFor) this.session.forget("waitlisted");
     this.told({ ...NO_DETAILS, ...declined });
     return declined.as_of;
   }
@@ -218,7 +223,7 @@ export class Place {
   }
 
   #pollWaitMs({ state, number, poll_after_ms: pollAfterMs }) {
-    if (this.isWatching) return longestPollIn(this.#status);
+    if (this.isWaitingForVenue) return pollIn(Math.min(VENUE_POLL_MS * (1 + this.awaited.ahead), MAX_VENUE_POLL_MS));
     const wait = pollIn(pollAfterMs, this.#status?.poll_jitter);
     // The serving number passed this visitor while they were away, so the status will not announce their turn.
     const isPassed = QUEUED.includes(state) && number <= this.#status?.serving_number;

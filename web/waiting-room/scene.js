@@ -28,7 +28,7 @@ const BY_CLAIM = ["claim-needed", "claim-refused", "sign-in-failed", "not-in-gro
 /** What the screen's light tells from afar: a poster, wait, your move; else it stands still. */
 const LIGHT = {
   before: "poster", lobby: "poster", drawing: "poster", estimated: "poster", drawn: "poster", done: "poster",
-  loading: "calm", waiting: "calm", queued: "calm", away: "calm", paying: "calm", deferred: "calm", waitlisted: "calm", watching: "calm",
+  loading: "calm", waiting: "calm", queued: "calm", away: "calm", paying: "calm", deferred: "calm", waitlisted: "calm", "venue-wait": "calm",
   open: "move", entering: "move", turn: "move", inside: "move",
 };
 /** A late bound that is more than this many times the expected wait says nothing. */
@@ -36,6 +36,9 @@ const WIDEST_RANGE = 10;
 /** The server caps its estimates at a week. */
 const LONGEST_ESTIMATE_MS = 6 * 86_400_000;
 const BEFORE = ["scheduled"];
+
+/** Nobody is admitted then, although the opening is not sold out. */
+const isAllSetAside = ({ seats }) => seats?.set_aside >= seats?.free;
 
 /** The name of the scene, for tests and styles. */
 export function sceneName(model) {
@@ -57,7 +60,7 @@ export function sceneName(model) {
     if (ticket.state === "inside") return !isClosed || hasHolds || onward ? "inside" : booked ? "done" : "closed";
     if (isClosed) return "closed";
     if (ticket.state === "admitted") return model.isEntering ? "entering" : "turn";
-    if (model.isWatching) return "watching";
+    if (model.isWaitingForVenue) return "venue-wait";
     if (ticket.state === "away") return "away";
     if (model.areViewsDown && ticket.state === "waiting" && !ticket.position && !model.estimatedNumber) return "queued";
     if (BEFORE.includes(status.state)) return "lobby";
@@ -67,7 +70,7 @@ export function sceneName(model) {
     if (isDrawn) return "drawn";
     if (model.isWaitlisted) return "waitlisted";
     if (status.state === "paused") return "paused";
-    return status.sold_out || model.hasDeclined ? "sold-out" : "waiting";
+    return status.sold_out || isAllSetAside(status) || model.hasDeclined ? "sold-out" : "waiting";
   }
   if (model.isLive || model.isFinding) return "loading";
   if (isCalledOff) return "called-off";
@@ -77,7 +80,7 @@ export function sceneName(model) {
   // With a claim, the visitor need not wait for the draw to pass.
   if (model.isDeferred && !model.hasClaim) return "deferred";
   if (BEFORE.includes(status.state)) return "before";
-  return status.sold_out ? "sold-out" : "open";
+  return status.sold_out || isAllSetAside(status) ? "sold-out" : "open";
 }
 
 /** "In about 3 minutes · 2 to 5 minutes", as far as it is known. */
@@ -165,6 +168,7 @@ function ending(name, model, words, language) {
 
 /** The headline and text for a visitor who waits because no seat suits them. */
 function noSeats({ status, ticket }, words, said) {
+  if (isAllSetAside(status)) return [words.soldOutTitle, words.soldOutSetAside];
   if (!status.sold_out) return [words.declinedTitle, words.seatsTakenText];
   if (status.only_wheelchair_spaces) return [words.wheelchairOnlyTitle, ticket ? words.seatsTakenText : words.wheelchairOnlyText];
   const { held } = status.seats;
@@ -265,9 +269,9 @@ export function scene(model, words, language, now) {
         waits: true,
       };
     }
-    case "watching":
+    case "venue-wait":
       // The script for several venues replaces these texts.
-      return { ...shown, headline: words.declinedTitle, facts: [yours()], action: { does: "resume", text: words.chooseSeats }, waits: true };
+      return { ...shown, headline: words.declinedTitle, facts: [yours()], action: { does: "stopWaiting", text: words.chooseSeats }, waits: true };
     case "too-late":
       return { ...shown, headline: words.spentTitle, text: words.spentText, action: { does: "endVisit", text: words.leaveWindow } };
     case "away":

@@ -6,7 +6,8 @@ import { number } from "../shared/words.js";
 
 /**
  * The formatted values that an event's message can use.
- * @typedef {{number: string | null, of: string, state: string, until: string, seats: string, reference: string, reason: string}} EventFacts
+ * @typedef {{number: string | null, of: string, state: string, until: string, seats: string, reference: string, reason: string,
+ *   venue: string, count: string, outcome: string}} EventFacts
  *
  * One language's history messages: the `story` object of a file in `languages/`. Events without a message are skipped.
  * @typedef {object} HistoryMessages
@@ -35,6 +36,9 @@ import { number } from "../shared/words.js";
  * @property {string} [reference]
  * @property {string} [reason]
  * @property {object} [exchanged_for]
+ * @property {{venue: string, seats: number}} [waits_for]
+ * @property {{seats: number}} [call]
+ * @property {string} [outcome]
  */
 
 /**
@@ -67,12 +71,7 @@ export function describeHistory(history, language, words, timeZone, seatNames = 
   const deadline = (/** @type {number} */ until, /** @type {number} */ at) =>
     `${day.format(until) === day.format(at) ? "" : `${day.format(until)} `}${time.format(until)}`;
   const formatNumber = (/** @type {number | undefined} */ value) => number(language, value ?? 0);
-  const sentences = history.events.flatMap((entry, index) => {
-    // A visitor who waits for one venue is marked away with the decline, although their page is open.
-    const previous = history.events[index - 1];
-    if (entry.event === "VisitorsWentAway" && previous?.event === "VisitorsRequeued" && previous.at === entry.at)
-      return [];
-
+  const sentences = history.events.flatMap((entry) => {
     // An exchange across openings ends the old booking with `BookingCancelled`.
     const text = words.events[entry.exchanged_for ? "BookingExchanged" : entry.event]?.({
       number: entry.number === undefined ? null : formatNumber(entry.number),
@@ -82,6 +81,9 @@ export function describeHistory(history, language, words, timeZone, seatNames = 
       seats: (entry.seats ?? []).map(({ showing, seats }) => seatNames(showing, seats)).join(", "),
       reference: entry.reference ?? "",
       reason: entry.reason ?? "",
+      venue: entry.waits_for?.venue ?? "",
+      count: formatNumber((entry.waits_for ?? entry.call)?.seats),
+      outcome: entry.outcome ?? "",
     });
     // Skip events that this page's version does not know, or that are irrelevant to this visitor.
     return text ? [{ at: time.format(Date.parse(entry.at)), says: text, record: entry.record }] : [];
@@ -121,10 +123,10 @@ export class HistoryDialog {
   /**
    * @param {import("../shared/session.js").Session} session
    * @param {import("./receipt.js").ReceiptKeeper} receipts
-   * @param {(showing: string) => Promise<import("../seats/hall.js").Hall | null>} hallOf
+   * @param {import("../seats/auditorium.js").Auditorium} auditorium
    */
-  constructor(session, receipts, hallOf) {
-    this.hallOf = hallOf;
+  constructor(session, receipts, auditorium) {
+    this.auditorium = auditorium;
     this.session = session;
     this.receipts = receipts;
     this.dialog = /** @type {HTMLDialogElement} */ (document.getElementById("story"));
@@ -157,10 +159,11 @@ export class HistoryDialog {
     try {
       /** @type {History} */
       const history = await this.session.history();
+      for (const { waits_for: wait } of history.events) if (wait) wait.venue = this.#venueName(wait.venue);
       const showings = new Set(history.events.flatMap(({ seats = [] }) => seats.map(({ showing }) => showing)));
       const halls = new Map(
         await Promise.all(
-          [...showings].map(async (showing) => /** @type {const} */ ([showing, await this.hallOf(showing)])),
+          [...showings].map(async (showing) => /** @type {const} */ ([showing, await this.auditorium.hallOf(showing)])),
         ),
       );
       const seatNames = (/** @type {string} */ showing, /** @type {string[]} */ seats) =>
@@ -185,6 +188,11 @@ export class HistoryDialog {
     } catch {
       end.textContent = words.unavailable;
     }
+  }
+
+  /** @param {string} id */
+  #venueName(id) {
+    return this.auditorium.showings.find(({ venue }) => venue === id)?.venue_name ?? id;
   }
 
   /**

@@ -17,6 +17,8 @@ export class VenueLoader {
   /** Call it before the page renders. Returns the room, once it has loaded. */
   follow() {
     const { showings } = this.#page.auditorium;
+    // A visitor can be waiting for a venue whose showings have all moved to the only other one.
+    if (!this.#isRequested && showings.length > 0 && this.#page.visit.place.awaited) void this.#load();
     if (!this.#isRequested && showings !== this.#checkedShowings) {
       this.#checkedShowings = showings;
       if (new Set(showings.map(({ venue }) => venue).filter(Boolean)).size > 1) void this.#load();

@@ -8,6 +8,7 @@ import { MissedTurns } from "./missed-turns.js";
 import { Place } from "./place.js";
 import { StatusCopy } from "./status-copy.js";
 import { isTicketOver } from "../shared/session.js";
+import { latestWait, storeWait } from "../shared/stored-wait.js";
 
 /**
  * @typedef {import("../shared/session.js").Problem} Problem
@@ -121,24 +122,30 @@ export class Visit {
    * @param {string} [venue] The venue that the visitor has come for; by default the one that they waited for.
    * @returns {Promise<string>} The pass.
    */
-  async enter(onRetry, venue = this.place.awaited?.venue) {
+  async enter(onRetry, venue = latestWait(this.session)?.venue) {
     const { state, leave_by, as_of, pass } = await this.session.enter(onRetry, venue);
     this.place.told({ state, leave_by, as_of });
     return pass;
   }
 
-  /** @param {OnRetry} onRetry */
-  async decline(onRetry) {
-    await this.refreshTicket(await this.place.decline(onRetry));
+  /** Gives the turn back. With `wait`, the visitor then waits for a venue, if `place.awaited` says so.
+   * @param {OnRetry} onRetry @param {{venue: string, seats: number, wheelchair: boolean}} [wait] */
+  async decline(onRetry, wait) {
+    await this.refreshTicket(await this.place.decline(onRetry, wait));
   }
 
-  /** Returns a visitor who is watching a venue to the queue. @param {boolean} [hasSeats] Whether its count has risen. */
-  resume(hasSeats) {
-    if (!this.place.isWatching) return;
+  /** Returns a visitor who waits for a venue to the queue. @param {OnRetry} onRetry */
+  async stopWaiting(onRetry) {
+    const { place, session } = this;
+    if (!place.isWaitingForVenue) return;
 
-    this.session.remember("awaited", { ...this.place.awaited, phase: "resumed", silentFrom: undefined, hasSeats });
+    const ticket = await session.command("DELETE", "/venue-wait", { onTrouble: onRetry });
+    // A call that came first stands.
+    if (ticket.state === "waiting") storeWait(session, { as_of: ticket.as_of });
+    session.forget("declined");
+    place.told(ticket);
     this.heartbeat.beat();
-    this.#listeners.onTicket();
+    await place.askBriefly(ticket.as_of);
   }
 
   /** @param {OnRetry} onRetry */

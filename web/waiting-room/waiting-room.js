@@ -54,7 +54,7 @@ const directEntry = new DirectEntry();
 const deadlineNotice = new DeadlineNotice();
 const attention = new Attention();
 const markChange = guardAgainstDoubleTaps();
-const visit = new Visit(session, { onStatus, onStoredStatus, onTicket, onHeartbeat: render, onViewHealth, onTrouble: trouble, onRejoin: () => beginAnew() });
+const visit = new Visit(session, { onStatus, onStoredStatus, onTicket, onHeartbeat: render, onViewHealth, onTrouble: trouble, onRejoin: beginAnew });
 const { place, heartbeat, feed } = visit;
 const refusal = new Refusal(session, () => doing(join));
 const removal = new Removal(session, render);
@@ -71,7 +71,7 @@ const wishes = new SeatPreferences(session, render);
 const wheelchair = new WheelchairSetting(session, auditorium, { onChange: () => seatWindow.onWheelchair(), onFind: (space) => seatWindow.showSpace(space) });
 let seatWindow = new EmptySeatWindow({ session, auditorium, programme, wheelchair, onChange: render });
 const seatWindowLoader = new SeatWindowLoader(session, createSeatWindow, render);
-const venueLoader = new VenueLoader({ visit, auditorium, programme, onChange: render, onNewPlace });
+const venueLoader = new VenueLoader({ visit, auditorium, programme, onChange: render, onCall });
 const model = { get status() { return visit.status; }, missing: false, busy: false, isDrawn: false, isEntering: false, onward: gate !== null || organiserUrl("continue") !== null };
 const offers = { canSignIn: organiserUrl("sign-in") !== null, hasWaitlistPage: organiserUrl("waitlist") !== null };
 const $ = (id) => document.getElementById(id);
@@ -153,6 +153,10 @@ function onStatus(status) {
   render();
 }
 
+function onCall(seats) {
+  seatWindowLoader.load().then(() => seatWindow.best.adopt(seats));
+}
+
 function onSeats(seats) {
   hallView.changed(seats);
   seatWindow.onSeats(seats);
@@ -207,8 +211,8 @@ function hindered(problem) {
   trouble(problem);
 }
 
-async function beginAnew(secret) {
-  await session.beginAnew(secret);
+async function beginAnew() {
+  await session.beginAnew();
   seatWindow.startOver();
   programme.startOver();
   place.forget();
@@ -224,9 +228,8 @@ const joinByTap = () => visit.join(hindered, () => {
   if (!gate) directEntry.expect(Date.now());
 });
 
-/** Takes a new place, or continues with the one that `secret` has already joined with. */
-async function onNewPlace(secret) {
-  await beginAnew(secret);
+async function takeNewPlace() {
+  await beginAnew();
   holdsWishAtOnce = false;
   await joinByTap();
 }
@@ -274,8 +277,9 @@ const acts = {
   signOut,
   waitlist: () => doing(async () => {
     await place.joinWaitlist(hindered);
-    location.assign(organiserUrl("waitlist", { opening, ticket: session.ticket, language: tag }));
+    acts.leaveContact();
   }),
+  leaveContact: () => location.assign(organiserUrl("waitlist", { opening, ticket: session.ticket, language: tag })),
   look: () => {
     model.isDrawn = false;
     render();
@@ -288,7 +292,7 @@ const acts = {
   again: () => {
     if (needsRenewal()) return membership.requestClaim(tag, render, { holdsWish: false });
     membership.stopLeaving();
-    return doing(() => onNewPlace());
+    return doing(takeNewPlace);
   },
   enter: () => doing(enter),
   enterAndHold: async () => {
@@ -303,9 +307,9 @@ const acts = {
     const isNothingLeft = model.status.sold_out && !model.status.only_wheelchair_spaces;
     if (isNothingLeft || await sure(words.declineSure, words.seatsTakenText, said.seats.stay, words.decline)) doing(() => visit.decline(hindered));
   },
-  waitForVenue: () => venueLoader.room.confirmWait(sure, (start) => doing(() => start(hindered))),
-  resume: () => visit.resume(),
-  newPlace: () => doing(() => venueLoader.room.takeNewPlace(hindered)),
+  waitForVenue: () => venueLoader.room.askToWait(said, mostWished(), (start) => doing(() => start(hindered))),
+  stopWaiting: () => doing(() => visit.stopWaiting(hindered)),
+  declineCall: async () => await venueLoader.room.confirmDecline(sure) && doing(() => visit.decline(hindered)),
   leaveWindow,
   endVisit,
 };
@@ -335,7 +339,7 @@ async function openStory() {
   const { HistoryDialog } = await import("./story.js");
   if ($("story").open) return;
 
-  const dialog = new HistoryDialog(session, receipts, (showing) => auditorium.hallOf(showing));
+  const dialog = new HistoryDialog(session, receipts, auditorium);
   dialog.render(tag, gate ? { ...said.story, events: { ...said.story.events, ...said.gate.events } } : said.story);
   await dialog.open();
 }
@@ -373,7 +377,7 @@ function render() {
   const access = {
     ...offers, isDeviceOnly, renewsClaim: needsRenewal(), refused: refusal.kind, mayDefer: refusal.mayDefer, isDeferred: refusal.isDeferred, wasSignedIn: session.wasSignedIn,
     removedFor: removal.reason, isWaitlisted: place.isWaitlisted, isWaitlistRefused: place.isWaitlistRefused, hasDeclined: place.hasDeclined, mayRejoin: mayRejoin(), isReturning: ticket !== place.ticket,
-    isWatching: place.isWatching, abandonedText: removal.isAbandoned && said.story.events.TicketsAbandoned(), holdBy: holdDeadline?.at, isTooLate: holdDeadline?.isOver,
+    isWaitingForVenue: place.isWaitingForVenue, abandonedText: removal.isAbandoned && said.story.events.TicketsAbandoned(), holdBy: holdDeadline?.at, isTooLate: holdDeadline?.isOver,
   };
   const { allCancelled: cancelled, awaitsPayment, hadSlowPayment, hasHolds, hasHeldSeats, hasOnlyPastTickets, isAsking, savedTicket } = seatWindow;
   const hasNoShowings = Boolean(status) && !status.seats_unknown && auditorium.showings.length === 0 && Object.values(status.seats).every((count) => count === 0);
@@ -446,7 +450,7 @@ function render() {
   $("bar").hidden = !shown.action && !asks && !shown.second && !isSaleOver;
   const offersSignIn = offers.canSignIn && !place.isLive && !kept.booked && ![shown.action?.does, shown.second?.does].includes("signIn");
   if (status && !gate) membership.render(words, offersSignIn ? acts.signIn : null);
-  renderWishes(shown.name);
+  renderWishes(shown.hasOwnShowing ? "" : shown.name);
   $("attention").hidden = !shown.waits;
   const locked = ["sold-out", "paused", "drawn", "estimated"].includes(shown.name) ? `${words.waitingText} ` : "";
   say("reload-note", shown.waits && !shown.mayClose ? locked + (session.isSaved ? words.reload : words.notSaved) : null);

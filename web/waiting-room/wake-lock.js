@@ -7,16 +7,14 @@ const NEAR_AHEAD = 50;
 const NEAR_MS = 600_000;
 
 /**
- * Whether the visitor's turn has come or can come soon. A wait for returned seats can take days, and does not count,
- * unless it is for one cinema, which only the running page watches.
+ * Whether the visitor's turn has come or can come soon. A wait for returned seats can take days, and does not count.
  * @param {string} scene
  * @param {{ticket: any, served: number | null}} place
  * @param {{serving_number: number}} status
  * @param {number} now
  */
 export function isNearFront(scene, { ticket, served }, status, now) {
-  if (!["waiting", "drawn", "paused"].includes(scene))
-    return ["turn", "away", "watching", "returning", "drawing", "queued"].includes(scene);
+  if (!["waiting", "drawn", "paused"].includes(scene)) return ["turn", "away", "drawing", "queued"].includes(scene);
   return aheadNow(ticket, served, status.serving_number) <= NEAR_AHEAD || Date.parse(ticket.eta?.early) - now < NEAR_MS;
 }
 

@@ -41,6 +41,16 @@ export const historyMessages = {
     VisitsEnded: ({ state }) => (state === "done" ? "Ihr Besuch endete." : "Ihre Zeit zum Wählen endete."),
     VisitorsRequeued: () => "Sie kehrten an Ihre Stelle in der Schlange zurück, um auf andere Plätze zu warten.",
     TicketsAbandoned: () => "Nach langer Abwesenheit endete Ihr Platz, damit jemand aus Ihrem Netz anstehen konnte.",
+    VenueWaitStarted: ({ venue, count }) => `Sie begannen, auf ${venue} zu warten. Gewünschte Plätze: ${count}.`,
+    VenueWaitStopped: () => "Sie warteten nicht mehr auf Ihr Kino.",
+    VisitorsCalled: ({ until, count }) =>
+      `Sie wurden aufgerufen, mit Zeit bis ${until}. Zurückgelegte Plätze: ${count}.`,
+    CallsEnded: ({ outcome }) =>
+      ({
+        declined: "Sie verzichteten auf die Plätze und warteten weiter.",
+        withdrawn: "Die Plätze waren nicht mehr im Verkauf, und Sie warteten weiter.",
+        missed: "Die Plätze waren nicht mehr zurückgelegt, und Ihr Warten endete.",
+      })[outcome],
     VisitorWaitlisted: () => "Sie kamen auf die Warteliste.",
     TicketsRemoved: ({ reason }) => `Der Veranstalter hat Sie aus der Schlange entfernt. Grund: ${reason}`,
     VisitorLeft: () => "Sie gaben Ihren Platz auf.",

@@ -39,6 +39,16 @@ export const historyMessages = {
     VisitsEnded: ({ state }) => (state === "done" ? "Your visit ended." : "Your time to choose seats ended."),
     VisitorsRequeued: () => "You went back to your place in the queue to wait for other seats.",
     TicketsAbandoned: () => "Your place ended after a long absence, to make room for somebody on your network.",
+    VenueWaitStarted: ({ venue, count }) => `You began to wait for ${venue}. Seats wanted: ${count}.`,
+    VenueWaitStopped: () => "You stopped waiting for your cinema.",
+    VisitorsCalled: ({ until, count }) =>
+      `You were called, with time to enter until ${until}. Seats set aside for you: ${count}.`,
+    CallsEnded: ({ outcome }) =>
+      ({
+        declined: "You gave up the seats, and went on waiting.",
+        withdrawn: "The seats were no longer on sale, and you went on waiting.",
+        missed: "The seats were no longer set aside, and your wait ended.",
+      })[outcome],
     VisitorWaitlisted: () => "You joined the waitlist.",
     TicketsRemoved: ({ reason }) => `The organiser removed you from the line. Reason: ${reason}`,
     VisitorLeft: () => "You gave your place up.",

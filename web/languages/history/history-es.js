@@ -40,6 +40,16 @@ export const historyMessages = {
     VisitsEnded: ({ state }) => (state === "done" ? "Tu visita terminó." : "Se acabó tu tiempo para elegir."),
     VisitorsRequeued: () => "Volviste a tu lugar en la cola para esperar otros asientos.",
     TicketsAbandoned: () => "Tu lugar terminó tras una larga ausencia, para dejar sitio a otra persona de tu red.",
+    VenueWaitStarted: ({ venue, count }) => `Empezaste a esperar a ${venue}. Asientos que querías: ${count}.`,
+    VenueWaitStopped: () => "Dejaste de esperar a tu cine.",
+    VisitorsCalled: ({ until, count }) =>
+      `Te llamamos, con tiempo para entrar hasta ${until}. Asientos apartados: ${count}.`,
+    CallsEnded: ({ outcome }) =>
+      ({
+        declined: "Renunciaste a los asientos y seguiste esperando.",
+        withdrawn: "Los asientos dejaron de estar a la venta y seguiste esperando.",
+        missed: "Los asientos dejaron de estar apartados y tu espera terminó.",
+      })[outcome],
     VisitorWaitlisted: () => "Te apuntaste a la lista de espera.",
     TicketsRemoved: ({ reason }) => `El organizador te ha retirado de la cola. Motivo: ${reason}`,
     VisitorLeft: () => "Dejaste tu sitio.",

@@ -39,6 +39,15 @@ export const historyMessages = {
     VisitsEnded: ({ state }) => (state === "done" ? "入場を終えました。" : "座席を選ぶ時間が終わりました。"),
     VisitorsRequeued: () => "ほかの座席を待つため、元の順番に戻りました。",
     TicketsAbandoned: () => "長く不在だったため、同じネットワークの別の方が並べるよう順番が終了しました。",
+    VenueWaitStarted: ({ venue, count }) => `${venue}の空席待ち（${count}席）を始めました。`,
+    VenueWaitStopped: () => "劇場の空席待ちをやめました。",
+    VisitorsCalled: ({ until, count }) => `${count}席を確保してお呼びしました。入場期限は${until}でした。`,
+    CallsEnded: ({ outcome }) =>
+      ({
+        declined: "席を見送り、待ち続けました。",
+        withdrawn: "席が販売できなくなり、待ち続けました。",
+        missed: "席の確保が解除され、空席待ちが終了しました。",
+      })[outcome],
     VisitorWaitlisted: () => "キャンセル待ちに登録しました。",
     TicketsRemoved: ({ reason }) => `主催者により列から外されました。理由：${reason}`,
     VisitorLeft: () => "列から出ました。",

@@ -39,6 +39,15 @@ export const historyMessages = {
     VisitsEnded: ({ state }) => (state === "done" ? "좌석 선택을 마쳤습니다." : "좌석 선택 시간이 끝났습니다."),
     VisitorsRequeued: () => "다른 좌석을 기다리려고 원래 순서로 돌아갔습니다.",
     TicketsAbandoned: () => "오래 자리를 비워, 같은 네트워크의 다른 분이 참여할 수 있도록 대기가 종료되었습니다.",
+    VenueWaitStarted: ({ venue, count }) => `${venue} ${count}석을 기다리기 시작했습니다.`,
+    VenueWaitStopped: () => "극장 대기를 그만두었습니다.",
+    VisitorsCalled: ({ until, count }) => `${count}석이 배정되어 호출되었습니다. 입장 기한은 ${until}입니다.`,
+    CallsEnded: ({ outcome }) =>
+      ({
+        declined: "좌석을 넘기고 계속 기다렸습니다.",
+        withdrawn: "좌석 판매가 중단되어 계속 기다렸습니다.",
+        missed: "좌석 배정이 풀리고 극장 대기가 끝났습니다.",
+      })[outcome],
     VisitorWaitlisted: () => "취소표 대기를 신청했습니다.",
     TicketsRemoved: ({ reason }) => `주최 측이 대기를 취소했습니다. 사유: ${reason}`,
     VisitorLeft: () => "대기열에서 나갔습니다.",

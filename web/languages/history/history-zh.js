@@ -33,6 +33,15 @@ export const historyMessages = {
     VisitsEnded: ({ state }) => (state === "done" ? "您的选座已结束。" : "您的选座时间已过。"),
     VisitorsRequeued: () => "您回到了原来的排队位置，等待其他座位。",
     TicketsAbandoned: () => "您长时间未在线，为让同一网络的其他人排队，您的排队已结束。",
+    VenueWaitStarted: ({ venue, count }) => `您开始等待${venue}的${count}个座位。`,
+    VenueWaitStopped: () => "您停止了等待影院。",
+    VisitorsCalled: ({ until, count }) => `已为您预留${count}个座位并叫号，可在${until}前入场。`,
+    CallsEnded: ({ outcome }) =>
+      ({
+        declined: "您放弃了座位，继续等待。",
+        withdrawn: "座位已不再出售，您继续等待。",
+        missed: "座位不再预留，您的等待结束。",
+      })[outcome],
     VisitorWaitlisted: () => "您加入了候补名单。",
     TicketsRemoved: ({ reason }) => `主办方已将您移出队伍。原因：${reason}`,
     VisitorLeft: () => "您放弃了位置。",

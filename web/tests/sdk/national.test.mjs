@@ -3,32 +3,53 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { HOUR_S, pollOpening } from "../support/index.mjs";
-import { nationalSale, releaseInJeju, sellAtCounter, showingAt } from "../visitors/national-sale.mjs";
+import { createSeats } from "../../../client/browser.js";
+import { Session } from "../../shared/session.js";
+import { HOUR_S } from "../support/index.mjs";
+import { addShowing, fanWaitingForRiverside, nationalSale, releaseInJeju } from "../visitors/national-sale.mjs";
 import { enterSeatWindow, interceptFetch, openQueue, phaseIs, startService, stateWhere } from "./sdk-fixtures.mjs";
 
 const service = await startService();
 const baseUrl = service.base;
 
-test("a visitor waits for a venue through a reload and other venues' releases, until it has a seat", async (t) => {
-  const { opening, booking } = await nationalSale(service);
+test("a party waits for a venue through a reload without heartbeats, and holds the seats of its call", async (t) => {
+  const { opening } = await nationalSale(service);
+  await fanWaitingForRiverside(service, opening, 4);
   const { queue } = await enterSeatWindow(t, { baseUrl, opening });
   await assert.rejects(queue.waitForVenue({ venue: "Riversdie" }), { kind: "invalid" });
-  await queue.waitForVenue({ venue: "river side", hall: "Hall 1" });
-  assert.deepEqual(queue.getSnapshot().awaitedVenue, { venue: "river side", hall: null });
+  await queue.waitForVenue({ venue: "river side", seats: 2, wheelchair: true });
+  const awaited = { venue: "Riverside", hall: null, seats: 2, wheelchair: true, ahead: 1 };
+  assert.deepEqual(queue.getSnapshot().awaitedVenue, awaited);
   queue.close();
 
   const requests = interceptFetch(t, (_, send) => send());
-  const countOf = (/** @type {string} */ part) =>
-    requests.calls.filter(({ arguments: [url] }) => String(url).includes(part)).length;
   await releaseInJeju(service, opening);
   const reloaded = openQueue(t, { baseUrl, opening });
-  await stateWhere(reloaded, ({ phase }) => phase === "away" && countOf("/venues") >= 2);
-  assert.equal(countOf("/presence"), 0);
+  const seats = createSeats(reloaded);
+  assert.deepEqual((await phaseIs(reloaded, "away")).awaitedVenue, awaited);
+  assert.ok(!requests.calls.some(({ arguments: [url] }) => String(url).endsWith("/presence")));
 
-  await service.operate("DELETE", `${opening}/bookings/${booking}`);
-  const { number, awaitedVenue } = await phaseIs(reloaded, "admitted");
-  assert.deepEqual([number, awaitedVenue], [1, null]);
+  await addShowing(service, opening, "extra");
+  const { phase, awaitedVenue, call } = await stateWhere(reloaded, (state) => state.call);
+  assert.deepEqual([phase, awaitedVenue, call], ["admitted", null, { showing: "extra", seats: 2 }]);
+
+  await reloaded.enter();
+  await seats.hold({ showing: "extra", seats: ["A2", "A3"], wheelchair: true });
+  await stateWhere(reloaded, (state) => state.call === null);
+});
+
+test("a wait that this device has not stored is found, whatever 0.9.0 has left in its storage", async (t) => {
+  const { opening } = await nationalSale(service);
+  const { queue } = await enterSeatWindow(t, { baseUrl, opening });
+  await queue.waitForVenue({ venue: "Riverside" });
+  const { ticket } = queue.getSnapshot();
+  queue.close();
+
+  const storage = new Session(opening);
+  storage.forget("venue-wait");
+  storage.remember("awaited", { ticket, venue: "Jeju", hall: null, phase: "watching", seen: 0, silentFrom: 0 });
+  const { awaitedVenue } = await phaseIs(openQueue(t, { baseUrl, opening }), "away");
+  assert.equal(awaitedVenue?.venue, "Riverside");
 });
 
 test("waiting states the venue, and so does an entry that names one or follows a wait", async (t) => {
@@ -45,43 +66,50 @@ test("waiting states the venue, and so does an entry that names one or follows a
   assert.deepEqual(stated.map(decodeURIComponent), [
     "/entry",
     "/entry?venue=별빛 호수",
-    "/admission?away=true&venue=Riverside",
+    "/admission?away=true&venue=Riverside&seats=1&wheelchair=false",
     "/entry?venue=Riverside",
   ]);
 });
 
-test("only her own hall is watched if the venue's other halls have seats, and she can resume at any time", async (t) => {
-  const { opening } = await nationalSale(service);
-  const { showing, ...otherHall } = { ...showingAt("other-hall", "Riverside", 50), plan: "small" };
-  await service.operate("PUT", `${opening}/showings/${showing}`, otherHall);
-  const booking = await sellAtCounter(service, opening, showing, ["A1"]);
-  await pollOpening(service, opening, "/venues?venue=Riverside", ({ venues }) => venues[0].available === 23);
-  const { hall } = await pollOpening(service, opening, "/showings/riverside");
-
+test("a visitor who declines a call goes on waiting, and gets a turn once she stops", async (t) => {
+  const { opening, booking } = await nationalSale(service, { capacity: 10_000 });
   const { queue } = await enterSeatWindow(t, { baseUrl, opening });
-  await queue.waitForVenue({ venue: "Riverside", hall });
-  const { as_of: asOf } = await service.operate("DELETE", `${opening}/bookings/${booking}`);
-  await pollOpening(service, opening, `/venues?after=${asOf}`);
+  await queue.waitForVenue({ venue: "Riverside", hall: "Hall 1" });
+  await service.operate("DELETE", `${opening}/bookings/${booking}`);
+  await phaseIs(queue, "admitted");
 
-  const requests = interceptFetch(t, (_, send) => send());
-  const polls = () => requests.calls.filter(({ arguments: [url] }) => String(url).includes("/venues")).length;
-  const { phase, awaitedVenue } = await stateWhere(queue, () => polls() >= 2);
-  assert.deepEqual([phase, awaitedVenue?.hall], ["away", hall]);
+  await queue.decline();
+  assert.equal((await phaseIs(queue, "away")).awaitedVenue?.venue, "Riverside");
 
   await queue.resume();
-  await phaseIs(queue, "admitted");
+  const { awaitedVenue, hasDeclined } = queue.getSnapshot();
+  assert.deepEqual([awaitedVenue, hasDeclined], [null, false]);
+  assert.equal((await phaseIs(queue, "admitted")).call, null);
 });
 
-test("waiting for a venue is an ordinary decline if the sale has too few seats to be wide", async (t) => {
+test("a response without a wait leaves the visitor in the queue, having declined", async (t) => {
   const { opening } = await nationalSale(service, { capacity: 10_000 });
   const { queue } = await enterSeatWindow(t, { baseUrl, opening });
 
-  await queue.waitForVenue({ venue: "Riverside" });
+  await queue.waitForVenue({ venue: "Nowhere" });
   const { phase, hasDeclined, awaitedVenue } = queue.getSnapshot();
   assert.deepEqual([phase, hasDeclined, awaitedVenue], ["waiting", true, null]);
 
   await releaseInJeju(service, opening);
   await phaseIs(queue, "admitted");
+});
+
+test("the seats store counts the seats that are set aside for others, whose hold is refused", async (t) => {
+  const { opening } = await nationalSale(service, { wheelchair_until_s: 100 * HOUR_S }, ["A1", "A2", "A3"]);
+  await fanWaitingForRiverside(service, opening, 3);
+  const { seats } = await enterSeatWindow(t, { baseUrl, opening });
+  await addShowing(service, opening, "extra");
+  await stateWhere(seats, ({ showings }) => showings.some(({ showing }) => showing === "extra"));
+
+  seats.select("extra");
+  const state = await stateWhere(seats, ({ hall, setAside }) => hall && setAside === 3);
+  assert.deepEqual(new Set(state.seats.map(({ obstacle }) => obstacle)), new Set(["set-aside"]));
+  await assert.rejects(seats.hold({ seats: ["A1"] }), { kind: "visitors-first" });
 });
 
 test("a hold postpones the deadline to leave, but not the last moment to hold", async (t) => {

@@ -21,6 +21,7 @@ import {
   waitForScene,
   waitUntil,
 } from "../support/index.mjs";
+import { addShowing, nationalSale, waitForVenue } from "../visitors/national-sale.mjs";
 import { Relay, webhookReceiversSetting, startShop } from "./shop-fixtures.mjs";
 
 const shopRelay = new Relay();
@@ -266,4 +267,25 @@ test("the shop notifies a waitlisted visitor who closed the page when a seat bec
   const link = await eventually(async () => /mail to kim@example.com: .* Open (\S+) /.exec(shop.stdout)[1]);
   await waitForScene(await openPage(context, link), "turn");
   await closeContexts(context);
+});
+
+test("the shop tells a fan who waits for her cinema of each call, with the cinema and the seats", async () => {
+  const { opening, booking } = await nationalSale(service);
+  const context = await newContext(browser, PHONE);
+  const page = await openPage(context, `${service.base}/openings/${opening}?showing=riverside`);
+  await waitForVenue(page);
+  await assertAccessible(page, "national-contact-phone");
+  await page.click("[data-does=leaveContact]");
+  await page.fill("[name=email]", "lee@example.com");
+  await page.click("button");
+  await waitForScene(page, "venue-wait");
+  await closeContexts(context);
+
+  const mails = () => shop.stdout.match(/mail to lee@example.com: 2 seats are set aside for you at Riverside/g) ?? [];
+  await addShowing(service, opening, "extra");
+  await waitUntil("she is told of her call", () => mails().length === 1);
+
+  await service.operate("PATCH", `${opening}/showings/extra`, { cancelled: true });
+  await service.operate("DELETE", `${opening}/bookings/${booking}`);
+  await waitUntil("she is told of her next call", () => mails().length === 2);
 });

@@ -2,7 +2,15 @@
 // A national onsale in which Riverside in Seoul is sold out, except for a reserved wheelchair space.
 
 import { randomUUID } from "node:crypto";
-import { HOUR_S, inHours, joinQueue, oneSmallHall, pollOpening, waitForState } from "../support/index.mjs";
+import {
+  HOUR_S,
+  inHours,
+  joinQueue,
+  oneSmallHall,
+  pollOpening,
+  waitForScene,
+  waitForState,
+} from "../support/index.mjs";
 
 const VENUES = {
   Riverside: "Seoul",
@@ -39,7 +47,7 @@ export async function sellAtCounter(service, opening, showing, seats) {
 }
 
 /** Returns the opening, and the booking that has sold Riverside out. @param {any} service @param {object} [policy] */
-export async function nationalSale(service, policy = {}) {
+export async function nationalSale(service, policy = {}, sold = ["A1", "A2"]) {
   const { plans, details } = oneSmallHall();
   const others = Object.keys(VENUES).slice(1);
   const showings = [
@@ -65,7 +73,7 @@ export async function nationalSale(service, policy = {}) {
       showings,
     },
   });
-  const booking = await sellAtCounter(service, opening, "riverside", ["A1", "A2"]);
+  const booking = await sellAtCounter(service, opening, "riverside", sold);
   await pollOpening(service, opening, "/venues?venue=Riverside", ({ venues }) => venues[0].available === 0);
   return { opening, booking };
 }
@@ -75,6 +83,28 @@ export async function admittedFan(service, opening) {
   const fan = await joinQueue(service, opening);
   await waitForState(service, opening, `/tickets/${fan.ticket}`, "admitted");
   return fan;
+}
+
+/** A fan without a page who waits for `seats` at Riverside. @param {any} service @param {string} opening
+ * @param {number} seats */
+export async function fanWaitingForRiverside(service, opening, seats) {
+  const fan = await admittedFan(service, opening);
+  await fan.send("DELETE", `tickets/${fan.ticket}/admission?away=true&venue=Riverside&seats=${seats}`);
+  return fan;
+}
+
+/** Waits for the cinema on the screen, with the party that the page suggests.
+ * @param {import("playwright-core").Page} page */
+export async function waitForVenue(page) {
+  await page.click("[data-does=waitForVenue]");
+  await page.click("#party-go");
+  await waitForScene(page, "venue-wait");
+}
+
+/** Adds a showing at Riverside. @param {any} service @param {string} opening @param {string} id */
+export function addShowing(service, opening, id, { hours = 51, plan = "tiny" } = {}) {
+  const { showing, ...details } = showingAt(id, "Riverside", hours);
+  return service.operate("PUT", `${opening}/showings/${showing}`, { ...details, plan });
 }
 
 /** Holds and releases a seat in Jeju. @param {any} service @param {string} opening */

@@ -23,7 +23,7 @@ import {
   waitForText,
 } from "../support/index.mjs";
 import { publish, showingOf } from "./chain-programme.mjs";
-import { admittedFan, nationalSale } from "./national-sale.mjs";
+import { admittedFan, nationalSale, waitForVenue } from "./national-sale.mjs";
 import { SMALL_PHONE } from "./phone-fixtures.mjs";
 
 /** @import { TestContext } from "node:test" */
@@ -267,18 +267,19 @@ test("a hold that waits for a slow payment is shown after the visit, and leads t
   await closeContexts(context);
 });
 
-test("a fan who waits for her cinema is told that the start page does not watch it", async () => {
-  const { opening } = await nationalSale(service);
+test("a fan who waits for her cinema sees that on the start page, and then her call", async () => {
+  const { opening, booking } = await nationalSale(service);
   const context = await newContext(browser, SMALL_PHONE);
   const page = await openPage(context, `${service.base}/openings/${opening}?showing=riverside&join=false`);
   await page.click("[data-does=join]");
-  await page.click("[data-does=waitForVenue]");
-  await page.click("#confirm-go");
-  await waitForScene(page, "watching");
+  await waitForVenue(page);
 
   await page.goto(service.base);
-  await waitForText(page, "#places [data-kind=watching]", /Waiting for Riverside.*does not watch for seats/s);
+  await waitForText(page, "#places [data-kind=venue-wait]", /Waiting for Riverside.*Your place is kept/s);
+  await waitForText(page, "#onsale-state", "Riverside is sold out");
+  await service.operate("DELETE", `${opening}/bookings/${booking}`);
+  await waitForText(page, "#places [data-kind=turn]", "Seats at Riverside are set aside for you");
   await page.click("#places a");
-  await waitForScene(page, "watching");
+  await waitForText(page, "#figure-label", "set aside for you");
   await closeContexts(context);
 });

@@ -12,11 +12,10 @@ import {
   openPage,
   pollOpening,
   startBrowserAndService,
-  waitForScene,
   waitForText,
 } from "../support/index.mjs";
 import { publish, showingOf } from "./chain-programme.mjs";
-import { nationalSale } from "./national-sale.mjs";
+import { nationalSale, waitForVenue } from "./national-sale.mjs";
 import { SMALL_PHONE, confirmHold, holdSeat } from "./phone-fixtures.mjs";
 
 const { service, browser } = await startBrowserAndService();
@@ -73,20 +72,18 @@ test("a fan who waits for a cinema reads its new name, and is called when it has
   const page = await openPage(context, `${service.base}/openings/${opening}?showing=riverside&join=false`);
   await waitForText(page, "#venue-news", "Riverside is sold out");
   await joinAndEnter(page);
-  await page.click("[data-does=waitForVenue]");
-  await page.click("#confirm-go");
-  await waitForScene(page, "watching");
+  await waitForVenue(page);
 
   await rename(service, opening, [{ venue: "Riverside", name: "Han River" }]);
 
   await waitForText(page, "#headline", "Han River");
   await waitForText(page, "#venue-news", "Han River is sold out");
   const start = await openPage(context, service.base);
-  await waitForText(start, "#places [data-kind=watching]", "Han River");
+  await waitForText(start, "#places [data-kind=venue-wait]", "Han River");
   await start.close();
 
   await service.operate("DELETE", `${opening}/bookings/${booking}`);
-  await waitForScene(page, "turn");
+  await waitForText(page, "#figure-label", "2 seats at Han River are set aside for you");
   await closeContexts(context);
 });
 

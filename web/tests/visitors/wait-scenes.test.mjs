@@ -4,63 +4,64 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import messages from "../../languages/en.js";
-import { ADMISSION_DELAY_MS, isNewcomerFaster, noteReturn } from "../../venues/new-place.js";
+import { lostCall } from "../../venues/call-news.js";
 import { roomMessages } from "../../venues/room-messages.js";
-import { returningScene, watchingScene } from "../../venues/wait-scenes.js";
-import { isNearFront } from "../../waiting-room/wake-lock.js";
+import { callScene, waitScene } from "../../venues/wait-scenes.js";
 
-/** @type {import("../../venues/venue-watcher.js").Wait} */
-const WAIT = { ticket: "", venue: "Riverside", hall: null, wheelchair: false, phase: "resumed", seen: 0 };
-const STATUS = {
-  state: "open",
-  sold_out: false,
-  serving_number: 100,
-  waiting: 1,
-  admitted: 0,
-  inside: 0,
-  rate: { capacity: 10, limit_per_minute: null },
-  rules: { misses: 1 },
+const WAIT = { venue: "Riverside", seats: 2, wheelchair: false, ahead: 0 };
+const SITUATION = {
+  tag: "en",
+  pageWords: messages.page,
+  isLastChance: false,
+  isPaused: false,
+  isSaved: true,
+  hasContactForm: true,
 };
 
-test("a fan who waits for her cinema has the screen kept on, and is warned of a locked phone", () => {
-  const { label } = watchingScene(WAIT, { status: STATUS, missed: 0, hasDeclined: true }, "en", messages.page);
+test("a waiting fan is promised a message only if she can leave her contact", () => {
+  const withForm = waitScene(WAIT, SITUATION);
+  assert.match(withForm.text, /can close this page.*If you have left your contact details/);
+  assert.equal(withForm.action?.does, "leaveContact");
 
-  assert.match(label, /locked phone misses the seats/);
-  assert.ok(isNearFront("watching", { ticket: null, served: null }, STATUS, 0));
+  const withoutForm = waitScene(WAIT, { ...SITUATION, hasContactForm: false });
+  assert.match(withoutForm.text, /only while this page is open/);
+  assert.equal(withoutForm.action, null);
 });
 
-test("only a fan whom admissions skip is told that a seat must come back first", () => {
-  for (const hasDeclined of [true, false]) {
-    const watching = watchingScene(WAIT, { status: STATUS, missed: 0, hasDeclined }, "en", messages.page);
-    const returning = returningScene(WAIT, { hasDeclined, newPlace: null }, "en");
-    for (const { text } of [watching, returning]) assert.equal(/a seat has come back/.test(text), hasDeclined, text);
+test("a fan whose browser cannot store her place is not led away from the page", () => {
+  const { text, action, mayClose } = waitScene(WAIT, { ...SITUATION, isSaved: false });
+
+  assert.doesNotMatch(text, /close this page/);
+  assert.deepEqual([action, mayClose], [null, false]);
+});
+
+test("a fan is warned if missing her call would end her place", () => {
+  for (const isLastChance of [true, false]) {
+    for (const scene of [waitScene, callScene]) {
+      const { text } = scene(WAIT, { ...SITUATION, isLastChance });
+      assert.equal(/your place is gone/.test(text), isLastChance, text);
+    }
   }
-
-  const { text } = returningScene({ ...WAIT, hasSeats: true }, { hasDeclined: true, newPlace: null }, "en");
-  assert.doesNotMatch(text, /come back/);
 });
 
-test("a newcomer counts as faster once the window has had room for the whole queue, or later numbers have passed", () => {
-  const full = { inside: 10 };
-  const slow = { waiting: 30, rate: { capacity: 10, limit_per_minute: 60 } };
-
-  /** @type {[string, object, object, number, boolean][]} */
+test("a missed or withdrawn call is news until the fan waits, stops, enters or is called again", () => {
+  /** @type {[string, string | null][]} */
   const cases = [
-    ["an empty window", {}, {}, 0, true],
-    ["her admission may still be on its way", {}, {}, -1, false],
-    ["a full window that does not move", full, {}, 600_000, false],
-    ["a full window that admits those who were waiting", { ...full, waiting: 50 }, { serving_number: 140 }, 0, false],
-    ["a full window that admits those who came later", { ...full, waiting: 50 }, { serving_number: 151 }, 0, true],
-    ["a rate limit that has not served the queue yet", slow, {}, 29_000, false],
-    ["a rate limit that would have served the queue", slow, {}, 30_000, true],
-    ["a pause", {}, { state: "paused" }, 0, false],
-    ["a queue that takes no joins", {}, { state: "draining" }, 0, false],
-    ["no seats", {}, { sold_out: true }, 0, false],
+    ["", null],
+    ["AdmissionsExpired", "missed"],
+    ["AdmissionsExpired CallsEnded:missed VisitorsReturned VisitorsAdmitted", "missed"],
+    ["AdmissionsExpired CallsEnded:missed VisitorsAdmitted VisitorEntered", null],
+    ["AdmissionsExpired CallsEnded:missed VisitorsAdmitted VenueWaitStarted", null],
+    ["AdmissionsExpired CallsEnded:missed VisitorsAdmitted AdmissionsExpired", null],
+    ["CallsEnded:declined", null],
+    ["VisitorEntered CallsEnded:withdrawn", "withdrawn"],
+    ["CallsEnded:withdrawn VisitorsCalled", null],
+    ["CallsEnded:withdrawn VenueWaitStopped", null],
   ];
-  for (const [name, before, after, waitedMs, expected] of cases) {
-    const returned = noteReturn({ ...STATUS, ...before }, 0);
-    const status = { ...STATUS, ...before, ...after };
-    assert.equal(isNewcomerFaster(returned, status, ADMISSION_DELAY_MS + waitedMs), expected, name);
+
+  for (const [afterCall, expected] of cases) {
+    const entries = `VenueWaitStarted VisitorsCalled ${afterCall}`.split(" ").map((entry) => entry.split(":"));
+    assert.equal(lostCall(entries.map(([event, outcome]) => ({ event, outcome }))), expected, afterCall);
   }
 });
 

@@ -12,16 +12,15 @@ const SEARCHES = ["", "jeju", "yong", "lights", "nowhere"];
 /** The first pattern that matches gives a control's weight. A purchase takes many taps, so those that lead to one weigh
  * most. @type {[RegExp, number][]} */
 const WEIGHTS = [
-  [/^(Leave|Cancel the booking|Release|Stay|Keep)/, 2],
+  [/^(Leave|Cancel the booking|Release|Stay|Keep|Not now|Stop waiting)/, 2],
   [/^Book now/, 10],
-  [/^Wait for /, 20],
+  [/^(Wait for |Keep waiting)/, 20],
   [/\d:\d\d [AP]M/, 8],
   [/Yongsan|Gangnam|Jeju|^(Choose|My seats|Get in line|Go in|Go to)/, 6],
   [/^(Zoom|Whole hall|History|Play a sound|Sound|Notify|Save|Send|Add to|Put the|Language)/, 0.3],
 ];
 
-/** A fan who is picky would rather wait than take the seats that are there. */
-const WAITS = /^(Wait for |Get back in line|Take a new place)/;
+const WAITS = /^Wait for /;
 
 /** @param {Control} control @param {boolean} isPicky */
 function weightOf({ text, isMain, kind }, isPicky) {

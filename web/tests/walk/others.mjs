@@ -4,6 +4,7 @@
 import { randomUUID } from "node:crypto";
 import { joinQueue, waitUntil } from "../support/index.mjs";
 import { namedVenue } from "./names.mjs";
+import { seatsLeft } from "./world.mjs";
 
 /**
  * @import { Action } from "./walk.mjs"
@@ -27,12 +28,14 @@ export class Others {
     this.world = world;
   }
 
-  /** The fan comes to a sale that is under way. */
-  async arriveFirst() {
+  /** The fan comes to a sale that is under way. @param {boolean} isNearlySoldOut Whether one showing has all the
+   * seats that are left. */
+  async arriveFirst(isNearlySoldOut) {
     const { world } = this;
     const [, ...showings] = (await world.truth()).showings.toReversed();
 
-    for (const showing of showings) if (world.random.below(5) < 2) await this.#sell(showing, showing.free);
+    for (const showing of showings)
+      if (world.random.below(5) < 2 || isNearlySoldOut) await this.#sell(showing, showing.free);
     for (let count = world.random.below(3); count > 0; count -= 1) await this.#join();
   }
 
@@ -79,7 +82,7 @@ export class Others {
       (venue) =>
         showings.length < MAX_SHOWINGS && {
           name: `staff add a showing at ${venue}`,
-          weight: weightAt(venue) / 2,
+          weight: venue === truth.wait?.venue ? 20 : weightAt(venue) / 2,
           run: () => this.#add(venue),
         },
     );
@@ -90,6 +93,16 @@ export class Others {
           weight: status.waiting > 0 ? 4 : 12,
           run: () => this.#join(),
         },
+      ...world.venues.map(
+        (venue) =>
+          world.venues.length > 1 &&
+          status.admitted > (status.called ?? 0) &&
+          seatsLeft(truth, venue) === 0 && {
+            name: `another fan waits for ${venue}`,
+            weight: 3 * weightAt(venue),
+            run: () => this.#wait(venue, truth),
+          },
+      ),
       this.#rivals.length > 0 && { name: "another fan is done", weight: isWaiting ? 20 : 3, run: () => this.#finish() },
     ];
     const hers = truth.bookings.filter(({ state }) => state === "booked");
@@ -142,6 +155,20 @@ export class Others {
 
   async #join() {
     this.#rivals.push(await joinQueue(this.world.service, this.world.opening));
+  }
+
+  /** Returns false if no other fan has a turn. @param {string} venue @param {Truth} truth */
+  async #wait(venue, { asOf }) {
+    const { world } = this;
+    for (const { ticket, send } of this.#rivals) {
+      if (world.waitingRivals.has(ticket)) continue;
+      const { state, number } = await world.read(`/tickets/${ticket}`, asOf);
+      if (state !== "admitted") continue;
+
+      world.waitingRivals.add(ticket);
+      return send("DELETE", `tickets/${ticket}/admission?away=true&venue=${venue}&seats=${1 + (number % 2)}`);
+    }
+    return false;
   }
 
   async #finish() {

@@ -69,7 +69,7 @@ export function readPage() {
     };
   });
 
-  const blocks = all("h1, h2, h3, h4, p, dl > div, [role=status], [role=alert], .lead > small").filter(
+  const blocks = all("h1, h2, h3, h4, p, dl > div, [role=status], [role=alert], .lead > small, #venue-news > b").filter(
     (element) => !element.closest(`dialog, ${CONTROLS}`) && !element.querySelector("p"),
   );
 

@@ -29,6 +29,8 @@ class Walk {
     this.world = world;
     this.phone = phone;
     this.others = new Others(world);
+    // Such a fan would rather wait than take the seats that are there.
+    this.isPicky = seed % 4 === 0;
     this.startPage = `${world.service.base}/`;
 
     // Each seed has its own mix, because some errors need a restless fan and others a busy sale.
@@ -48,7 +50,7 @@ class Walk {
 
   async #takeSteps() {
     await this.world.open();
-    await this.others.arriveFirst();
+    await this.others.arriveFirst(this.isPicky);
     await this.phone.openTab(this.startPage);
     this.steps.push("she opens the start page");
     let moment = await catchUp(this.world, this.phone, {});
@@ -63,11 +65,10 @@ class Walk {
 
   /** @param {Moment} moment */
   async #step({ view, truth }) {
-    const { phone, shares } = this;
+    const { isPicky, phone, shares } = this;
     // A fan who waits has little to tap, and the sale goes on without her.
     const isWaiting = view.path !== "/" && !view.dialog && ["waiting", "away"].includes(truth.places[0]?.state);
-    const isPicky = this.seed % 4 === 0;
-    const waitingShare = shares.controls / (isPicky ? 2 : 6);
+    const waitingShare = shares.controls / (isPicky && !truth.wait ? 2 : 6);
     const freezes = this.#freezes({ view, truth });
     const actions = [
       ...withShare(controlActions(phone, view, isPicky), isWaiting ? waitingShare : shares.controls),

@@ -8,10 +8,13 @@ import { HOUR_S, OPERATOR_KEY, joinQueue, krw } from "../support/index.mjs";
  * @typedef {ReturnType<typeof import("../support/index.mjs").seededRandom>} Random
  * @typedef {{showing: string, title: string, venue: string, region: string, plan: string, hall: string,
  *   time: string}} Slot
- * @typedef {Slot & {cancelled: boolean, left: number, free: string[]}} Showing
+ * @typedef {Slot & {cancelled: boolean, left: number, free: string[], setAside: number}} Showing `setAside` counts
+ *   the free seats that are set aside for other fans, and `left` the rest.
  * @typedef {{hold?: string, booking?: string, ticket: string, showing: string, seats: string[], state: string,
- *   reference?: string, expires_at?: string, exchanged_for?: object}} Purchase A hold or a booking.
+ *   reference?: string, expires_at?: string, exchanged_for?: object, paid_at?: string}} Purchase A hold or a booking.
  * @typedef {{ticket: string, state: string, number: number, ahead: number | null, enter_by?: string}} QueueTicket
+ * @typedef {{number: number, venue: string, seats: number, wheelchair: boolean, call?: {showing: string, seats: number},
+ *   wasWithdrawn?: boolean}} Wait
  *
  * @typedef {object} Truth
  * @property {string} asOf
@@ -21,6 +24,8 @@ import { HOUR_S, OPERATOR_KEY, joinQueue, krw } from "../support/index.mjs";
  * @property {Purchase[]} bookings The fan's, in any state.
  * @property {Purchase[]} othersBookings
  * @property {QueueTicket[]} places The fan's queue tickets that have not ended.
+ * @property {Wait} [wait] The fan's wait for a cinema.
+ * @property {Wait[]} othersWaits
  */
 
 /** The halls are tiny, so that a few purchases sell one out. */
@@ -30,6 +35,7 @@ const HALLS = /** @type {(keyof typeof ROWS_BY_HALL)[]} */ (Object.keys(ROWS_BY_
 const REGIONS = { Yongsan: "Seoul", Gangnam: "Seoul", Jeju: "Islands" };
 const FILMS = ["Northern Lights", "Paper Moons"];
 const ENDED = ["done", "left", "spent"];
+const END_WAIT = ["VenueWaitStopped", "SeatsHeld", "AdmissionsExpired", "VisitorLeft", "VisitsEnded"];
 const DAY_MS = 86_400_000;
 /** The writer admits in batches, so an admission can follow its cause by this much. */
 const ADMISSION_BATCH_MS = 100;
@@ -56,8 +62,24 @@ const PLANS = Object.fromEntries(HALLS.map((name, index) => [`plan-${index}`, se
 export const seatsOf = (/** @type {Slot} */ { plan }) =>
   PLANS[plan].zones[0].rows.flatMap(({ seats }) => seats.map((seat) => seat.seat_guid));
 
+/** The wait that a queue ticket's history ends in. @param {any[]} events @returns {Wait | undefined} */
+function waitAfter(events) {
+  /** @type {Wait | undefined} */
+  let wait;
+  for (const { event, number, waits_for: waitsFor, call, outcome } of events) {
+    if (event === "VenueWaitStarted") wait = { number, ...waitsFor };
+    else if (END_WAIT.includes(event)) wait = undefined;
+    else if (wait && event === "VisitorsCalled") Object.assign(wait, { call, wasWithdrawn: false });
+    else if (wait && ["declined", "withdrawn"].includes(outcome))
+      Object.assign(wait, { call: undefined, wasWithdrawn: outcome === "withdrawn" });
+  }
+  return wait;
+}
+
 export class World {
   opening = "walk";
+  /** The queue tickets of the other fans who have begun to wait for a cinema. @type {Set<string>} */
+  waitingRivals = new Set();
   /** The queue tickets that the fan's browser has asked for. @type {Set<string>} */
   #fanTickets = new Set();
   /** @type {Slot[]} */
@@ -172,13 +194,25 @@ export class World {
       [...paths, ...ticketPaths].map((path) => this.read(path, asOf)),
     );
 
+    const places = tickets.filter((ticket) => ticket && !ENDED.includes(ticket.state));
+    const waitOf = async (/** @type {string} */ ticket) =>
+      waitAfter((await this.read(`/tickets/${ticket}/history`, asOf)).events);
+    const [wait, ...othersWaits] = await Promise.all([
+      places[0] && waitOf(places[0].ticket),
+      ...[...this.waitingRivals].map(waitOf),
+    ]);
+
     const isHers = (/** @type {Purchase} */ { ticket }) => this.#fanTickets.has(ticket);
     const taken = [...holds, ...bookings].filter(({ hold, state }) => state === (hold ? "live" : "booked"));
     const showings = this.#slots.map((slot) => {
       const { cancelled = false } = programme.showings.find((/** @type {Slot} */ it) => it.showing === slot.showing);
       const gone = taken.filter(({ showing }) => showing === slot.showing).flatMap(({ seats }) => seats);
       const free = cancelled ? [] : seatsOf(slot).filter((seat) => !gone.includes(seat));
-      return { ...slot, cancelled, free, left: free.length };
+      const setAside = othersWaits.reduce(
+        (sum, it) => sum + (it?.call?.showing === slot.showing ? it.call.seats : 0),
+        0,
+      );
+      return { ...slot, cancelled, free, setAside, left: free.length - setAside };
     });
 
     return {
@@ -188,16 +222,15 @@ export class World {
       holds: holds.filter(isHers),
       bookings: bookings.filter(isHers),
       othersBookings: bookings.filter((/** @type {Purchase} */ it) => !isHers(it) && it.state === "booked"),
-      places: tickets.filter((ticket) => ticket && !ENDED.includes(ticket.state)),
+      places,
+      wait,
+      othersWaits: othersWaits.filter((it) => it !== undefined),
     };
   }
 }
 
-/** The seats left in a hall, at a venue, or in the whole sale.
- * @param {Truth} truth @param {string} [venue] @param {string} [hall] */
-export const seatsLeft = ({ showings }, venue, hall) =>
-  showings
-    .filter((showing) => (!venue || showing.venue === venue) && (!hall || showing.hall === hall))
-    .reduce((sum, { left }) => sum + left, 0);
+/** The seats left at a venue, or in the whole sale. @param {Truth} truth @param {string} [venue] */
+export const seatsLeft = ({ showings }, venue) =>
+  showings.filter((showing) => !venue || showing.venue === venue).reduce((sum, { left }) => sum + left, 0);
 
 export const liveHolds = (/** @type {Truth} */ { holds }) => holds.filter(({ state }) => state === "live");

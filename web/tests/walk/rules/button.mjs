@@ -2,7 +2,7 @@
 // A button acts on the showing and the seats that the page names, and does what it says.
 
 import { describePurchase, namedSeats, namedShowing, namedVenue, namesPurchase, seatList } from "../names.mjs";
-import { liveHolds } from "../world.mjs";
+import { liveHolds, seatsLeft } from "../world.mjs";
 
 /**
  * @import { Evidence, Moment } from "../catch-up.mjs"
@@ -11,14 +11,15 @@ import { liveHolds } from "../world.mjs";
  */
 
 const HOLDS = /^(Best |Hold |Go in and hold|Take them)/;
-const REFUSES_HOLD = /not so many free seats|single empty seat|Someone was faster|You may have|no others can be held/;
+const REFUSES_HOLD =
+  /not so many free seats|single empty seat|Someone was faster|You may have|no others can be held|too few seats would remain/;
 
 /** The holds or bookings in `after` that are not in `before`. @param {Purchase[]} before @param {Purchase[]} after */
 const added = (before, after) =>
   after.filter((it) => !before.some((old) => (old.hold ?? old.booking) === (it.hold ?? it.booking)));
 
 /** @param {Tap} tap */
-function* checkBooking({ tapped, truth }) {
+function* checkBooking({ tapped, truth, view: now }) {
   const { control, view } = tapped;
   const booked = added(tapped.truth.bookings, truth.bookings);
   const isAsked = control.text.startsWith("Book now");
@@ -28,6 +29,8 @@ function* checkBooking({ tapped, truth }) {
     if (namesPurchase(view.header, booking, truth)) continue;
     yield `"${control.text}" booked ${describePurchase(booking, truth)} under the header "${view.header}"`;
   }
+  if (isAsked && now.controls.some(({ text }) => text.startsWith("Book now")))
+    yield `"${control.text}" led to another "Book now"`;
 }
 
 /** @param {Tap} tap */
@@ -68,7 +71,7 @@ function* checkRelease({ tapped, truth }) {
     const isNamed = control.card
       ? showing?.showing === hold.showing && namedSeats(text) === seatList(hold.seats)
       : hold.seats.every((seat) => text.includes(seat));
-    const isWarned = view.dialog.includes("Your seats become free");
+    const isWarned = /Your seats become free|only held become free/.test(view.dialog);
     if (!(isAsked && isNamed) && !isWarned) yield `"${control.text}" released ${describePurchase(hold, truth)}`;
   }
 }
@@ -79,15 +82,17 @@ function* checkPlace({ tapped, truth, view }) {
   const [place] = truth.places;
   const isOnStartPage = tapped.view.path === "/";
 
-  if (/^(Get in line|Get back in line|Take a new place|Wait for seats that)/.test(text) && !place)
-    yield `"${text}" gave her no place`;
+  if (/^(Get in line|Wait for seats that)/.test(text) && !place) yield `"${text}" gave her no place`;
   if (/^(Enter now|Go in)/.test(text) && !isOnStartPage && place?.state !== "inside")
     yield `"${text}" did not let her in`;
   if (tapped.truth.places.length > 0 && !place && !/^(Leave|Book now)/.test(text)) yield `"${text}" ended her place`;
 
   const awaited = text.startsWith("Wait for") && tapped.view.dialog && namedVenue(text);
-  const named = view.headline.startsWith("Waiting for") && namedVenue(view.headline);
-  if (awaited && named && awaited !== named) yield `"${text}" led to "${view.headline}"`;
+  // She keeps her turn if seats have come back while she read the question.
+  if (awaited && truth.wait?.venue !== awaited && seatsLeft(truth, awaited) === 0)
+    yield `"${text}" led to "${view.headline}"`;
+  if (text === "Stop waiting" && truth.wait) yield `"${text}" did not end her wait`;
+  if (text === "Keep waiting" && !truth.wait) yield `"${text}" ended her wait`;
 }
 
 /** @param {Tap} tap */

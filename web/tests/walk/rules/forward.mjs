@@ -6,7 +6,8 @@ import { seatsLeft } from "../world.mjs";
 
 /** @import { Moment } from "../catch-up.mjs" */
 
-const IS_BUSY = /^(One moment…|Opening the door…|The hall is being drawn…|Getting you in line…|Holding…|Booking…)/;
+const IS_BUSY =
+  /^(One moment…|Opening the door…|The hall is being drawn…|Getting you in line…|Holding…|Booking…|The time for these seats is up)/;
 const NOTHING_TO_BUY = /Sold out|seats have just gone|cancelled|Cancelled|Nothing is on sale|have ended|Sales ended/;
 const AT_LIMIT = /as many seats as one person may|You may have|no others can be held/;
 
@@ -22,18 +23,13 @@ const WAYS_FORWARD = {
 /** A fan who waits although the seat window has room and seats are free must be told what she waits for.
  * @param {Moment} moment */
 function* checkWait({ view, truth }) {
-  const { admitted, inside, rate } = truth.status;
+  const { admitted, called = 0, inside, rate } = truth.status;
   const room = Math.min(rate.capacity, Math.max(seatsLeft(truth), 1));
-  const isHeldUpByOthers = admitted + inside >= room;
-  const explains = view.lines.some((line) => /seats? (has |have )?comes? back|watches for seats/.test(line));
+  const isHeldUpByOthers = admitted - called + inside >= room;
+  const explains = view.lines.some((line) =>
+    /seats? (has |have )?comes? back|seats are set aside for|^Waiting for [A-Z]/.test(line),
+  );
   if (!isHeldUpByOthers && !explains) yield "she waits with nobody in her way, and the page does not say for what";
-
-  const offersNewPlace = view.controls.some(({ text }) => text === "Take a new place");
-  if (!isHeldUpByOthers && view.headline === "You are back in line" && !offersNewPlace) {
-    yield seatsLeft(truth) > 0
-      ? "a newcomer would get in before her, and the page offers no new place"
-      : "everything is sold out, and the page does not say so";
-  }
 }
 
 /** @param {Moment} moment */

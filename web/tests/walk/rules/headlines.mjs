@@ -9,9 +9,8 @@ const HEADLINES = [
   [/^(Tickets are open|You have left the line|Your turn has passed|Thank you)$/, ["none"]],
   [/^Your booking was (cancelled|exchanged)$/, ["none"]],
   [/^Sold out$/, ["none", "waiting"]],
-  [/^(People ahead of you|Waiting for other seats|You are (back )?in line|\w+ has seats again)$/, ["waiting"]],
-  [/^The new seats at \w+ are gone$/, ["waiting"]],
-  [/^Waiting for (Yongsan|Gangnam|Jeju)/, ["away"]],
+  [/^(People ahead of you|Waiting for other seats|You are in line)$/, ["waiting"]],
+  [/^Waiting for (Yongsan|Gangnam|Jeju)$/, ["waiting"]],
   [/^(Welcome back|Your time to go in has passed)$/, ["away"]],
   [/^It is your turn$/, ["admitted"]],
   [/^The seats have just gone$/, ["admitted", "inside"]],
@@ -20,7 +19,7 @@ const HEADLINES = [
   [/^(Northern Lights|Paper Moons)$/, ["none", "inside"]],
   [/^(This event is cancelled|Ticket sales have ended)$/, ANY],
   // `checkWayForward` reports a page that does not get past these.
-  [/^(One moment…|Opening the door…)/, ANY],
+  [/^(One moment…|Opening the door…|The time for these seats is up)/, ANY],
 ];
 
 /** @param {string} headline */

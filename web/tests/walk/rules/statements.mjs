@@ -50,11 +50,31 @@ const SENTENCES = [
   [/Your number:? (\d+)/, ({ truth }, number) => truth.places[0]?.number === Number(number)],
   [/^Called so far (\d+)/, ({ truth }, number) => truth.status.serving_number === Number(number)],
   [/^It is your turn/, ({ truth }) => ["admitted", "inside"].includes(stateOf(truth))],
-  [/(Your place is kept|You keep your number|You have your old number|You are in line)/, ({ truth }) => stateOf(truth)],
+  [/(Your place is kept|You keep your number|You are in line)/, ({ truth }) => stateOf(truth)],
+  [/^Your number is kept/, ({ truth }) => stateOf(truth) === "away"],
+  [pattern("^Waiting for VENUE"), ({ truth: { wait } }, venue) => wait?.venue === venue && !wait.call],
+  [/^You can close this page/, ({ truth }) => truth.wait],
+  [/^waiting ahead of you/, ({ truth, view }) => view.header.includes(` ${waitingAhead(truth)} waiting ahead`)],
+  [/^Seats you want (\d+)/, ({ truth: { wait } }, count) => wait?.seats === Number(count) && !wait.wheelchair],
+  [/^Seats you want, .* (\d+)/, ({ truth: { wait } }, count) => wait?.seats === Number(count) && wait.wheelchair],
   [
-    /^(Your number is kept|Waiting for Yongsan|Waiting for Gangnam|Waiting for Jeju)/,
-    ({ truth }) => stateOf(truth) === "away",
+    pattern("^(A|\\d+) seats? at VENUE (?:is|are) set aside for you"),
+    ({ truth: { wait } }, count, venue) => wait?.venue === venue && wait.call?.seats === (Number(count) || 1),
   ],
+  [
+    /set aside for people .*: (\d+)/,
+    ({ truth, view }, count) => namedShowing(view.header, truth)?.setAside === Number(count),
+  ],
+  [
+    /^The last seats are set aside/,
+    ({ truth }) => seatsLeft(truth) === 0 && truth.othersWaits.some(({ call }) => call),
+  ],
+  [pattern("Seats at VENUE are set aside for you"), ({ truth: { wait } }, venue) => wait?.call && wait.venue === venue],
+  [/Your call was withdrawn/, ({ truth }) => truth.wait?.wasWithdrawn],
+  [/you can (choose to )?wait for it/, ({ truth }) => truth.status.rules.decline],
+  // No call's five minutes pass in a walk.
+  [/You missed your call/, () => false],
+  [/You are not waiting for/, ({ truth }) => !truth.wait],
   [/^You are no longer in line/, ({ truth }) => !stateOf(truth)],
   [/^You have booked as many seats as/, ({ truth }) => seatsOwned(truth) >= truth.status.rules.max_seats],
   [/[Ss]eats are held for you/, ({ truth }) => liveHolds(truth).length > 0],
@@ -62,6 +82,15 @@ const SENTENCES = [
   [/^Your booking .*was cancelled/, ({ truth }) => truth.bookings.some(isCancelled)],
   [/Your booking .*was exchanged/, ({ truth }) => truth.bookings.some(isExchanged)],
   [/^Your hold on (.*) was released/, ({ truth }, seats) => hasEndedHold(truth, namedSeats(seats))],
+  [
+    /^Your time to book (.*) is over, and the hold has ended/,
+    ({ truth }, seats) => hasEndedHold(truth, namedSeats(seats)),
+  ],
+  [/There is nothing to pay/, ({ truth }) => truth.bookings.some((booking) => !booking.paid_at)],
+  [/You paid at the venue/, ({ truth }) => truth.bookings.some((booking) => booking.paid_at)],
+  [/Your booking stays valid/, ({ truth }) => truth.bookings.some(({ state }) => state === "booked")],
+  // The walk has no shop.
+  [/^Your payment arrived after the deadline/, () => false],
   [/No connection|The service is (interrupted|busy)|This could not be done/, () => false],
 ];
 
@@ -74,6 +103,9 @@ function hasSeatsTogether({ view, truth }) {
     Array.from({ length: count }, (_, index) => `${row}${Number(number) + index}`).every((seat) => free.includes(seat));
   return Boolean(button) && free.some(startsRun);
 }
+
+const waitingAhead = (/** @type {Truth} */ { wait, othersWaits }) =>
+  othersWaits.filter(({ venue, number, call }) => venue === wait?.venue && number < wait.number && !call).length;
 
 const seatsOwned = (/** @type {Truth} */ { bookings }) =>
   bookings.filter(({ state }) => state === "booked").flatMap(({ seats }) => seats).length;
@@ -190,8 +222,16 @@ function isTrueOfCard(card, { view, truth }) {
   return booking.state === "booked" && isAsNamed(booking);
 }
 
+/** The start page has everybody's counts, without the seats of her own call. @param {Truth} truth @returns {Truth} */
+function withoutHerCall(truth) {
+  const { showing, seats = 0 } = truth.wait?.call ?? {};
+  const showings = truth.showings.map((it) => (it.showing === showing ? { ...it, left: it.left - seats } : it));
+  return { ...truth, showings };
+}
+
 /** @param {Moment} moment */
-export function* checkStatements(moment) {
+export function* checkStatements({ view, truth }) {
+  const moment = { view, truth: view.path === "/" ? withoutHerCall(truth) : truth };
   const { controls, cards } = moment.view;
 
   yield* checkHeader(moment);
