@@ -38,6 +38,7 @@ const ONE_SIDED: &[(&str, &str)] = &[
     ("StatusDocument.rehearsal", "needs a rehearsal"),
     ("StatusDocument.seats_stale", "needs an outage of Postgres"),
     ("StatusDocument.seats_unknown", "needs an outage of Postgres"),
+    ("TicketAnswer.waits_for", "needs a wait for a venue"),
     ("TicketDocument.moved_to", "needs entry claims"),
 ];
 
