@@ -93,7 +93,7 @@ fn invariants_hold_under_all_injected_faults() {
         assert!(all.batched_replies > runs && all.commands_during_handover > runs / 2, "{all:?}");
         assert!(all.follower_receipts > runs / 20 && all.outages > runs, "{all:?}");
         assert!(
-            [all.other_venues, all.late_cancellations, all.follow_ups].iter().all(|n| *n > runs / 20),
+            [all.other_venues, all.late_cancellations, all.calls].iter().all(|n| *n > runs / 20),
             "{all:?}"
         );
     }

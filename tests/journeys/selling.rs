@@ -16,4 +16,5 @@ pub(crate) mod staff;
 pub(crate) mod turns;
 pub(crate) mod updates;
 pub(crate) mod venue_keys;
+pub(crate) mod venue_waits;
 pub(crate) mod webhooks;

@@ -58,6 +58,7 @@ async fn the_openapi_document_lists_exactly_the_expected_routes() {
         ("/v1/openings/{opening}/tickets/{ticket}/showings", "post"),
         ("/v1/openings/{opening}/tickets/{ticket}/waitlist", "put"),
         ("/v1/openings/{opening}/tickets/{ticket}/admission", "delete"),
+        ("/v1/openings/{opening}/tickets/{ticket}/venue-wait", "delete"),
         ("/v1/openings/{opening}/source-reports", "post"),
         ("/v1/openings/{opening}/sources/{source}", "put"),
         ("/v1/openings/{opening}/sources/{source}/tickets", "delete"),

@@ -6,7 +6,6 @@ use crate::http::fixtures::{
     CONCERT_PATH, admit, enter, heartbeat_request, hold, join, opening, timestamp_from_now,
 };
 use crate::http::instance::{Instance, stop_presence_clock};
-use crate::http::receipts::receipt_request;
 use crate::http::requests::{TestRequest, Visitor, delete, post, visitor};
 
 /// A paused sale with one showing at each of `venues`, in which `fan` is admitted.
@@ -38,47 +37,67 @@ async fn details(instance: &Instance, fan: &Visitor) -> Value {
 }
 
 #[tokio::test]
-async fn a_visitor_who_declines_and_goes_away_stays_away_through_retries_until_a_heartbeat() {
+async fn a_visitor_waits_for_a_venue_with_or_without_heartbeats_and_only_they_learn_which() {
     let fan = visitor('a');
     let instance = sale_at(["Seoul", "Jeju"], &fan).await;
     let events = instance.event_count().await;
+    let waits_for = json!({"venue": "Seoul", "seats": 2, "wheelchair": true, "ahead": 0});
 
     for _ in 0..2 {
-        let ticket = instance.send(&decline(&fan, "?away=true")).await.expect_status(200);
-        assert_eq!((&ticket["state"], &ticket["number"]), (&json!("away"), &json!(1)));
-        assert_eq!(details(&instance, &fan).await["missed"], 0);
-        instance.send(&receipt_request(&fan.ticket).bearer(&fan.secret)).await.expect_status(200);
+        let request = decline(&fan, "?away=true&venue=seoul&seats=2&wheelchair=true");
+        let ticket = instance.send(&request).await.expect_status(200);
+        assert_eq!((&ticket["state"], &ticket["waits_for"]), (&json!("waiting"), &waits_for));
 
-        instance.pass_seconds(5);
-        assert_eq!(instance.send(&join(&fan)).await.expect_status(200)["state"], "away");
+        assert_eq!(instance.send(&heartbeat_request(&fan)).await.expect_status(200)["state"], "waiting");
+        instance.pass_seconds(700);
+        assert_eq!(details(&instance, &fan).await["waits_for"], waits_for);
     }
-    assert_eq!(instance.event_count().await, events + 2);
 
-    instance.send(&heartbeat_request(&fan)).await.expect_status(200);
-    instance.pass_seconds(1);
-    assert_eq!(instance.send(&join(&fan)).await.expect_status(200)["state"], "waiting");
+    let public = instance.send(&join(&fan)).await.expect_status(200);
+    assert_eq!((&public["state"], public.get("waits_for")), (&json!("waiting"), None));
+    assert_eq!(instance.event_count().await, events + 1);
 }
 
 #[tokio::test]
-async fn a_visitor_stays_present_after_a_plain_decline_or_in_a_sale_at_one_venue() {
-    for (venues, query) in
-        [(["Seoul", "Jeju"], ""), (["Seoul", "Jeju"], "?away=false"), (["Seoul", "Seoul"], "?away=true")]
-    {
+async fn a_visitor_who_stops_waiting_after_a_long_silence_is_present_and_needs_heartbeats_again() {
+    let fan = visitor('a');
+    let instance = sale_at(["Seoul", "Jeju"], &fan).await;
+    instance.send(&decline(&fan, "?away=true&venue=Seoul")).await.expect_status(200);
+    instance.pass_seconds(700);
+
+    let stop = delete(format!("{CONCERT_PATH}/tickets/{}/venue-wait", fan.ticket)).bearer(&fan.secret);
+    assert_eq!(instance.send(&stop).await.expect_status(200).get("waits_for"), None);
+    instance.pass_seconds(10);
+    assert_eq!(instance.send(&join(&fan)).await.expect_status(200)["state"], "waiting");
+
+    instance.pass_seconds(700);
+    assert_eq!(instance.send(&join(&fan)).await.expect_status(200)["state"], "away");
+}
+
+#[tokio::test]
+async fn a_decline_without_away_or_a_known_venue_starts_no_wait() {
+    for query in ["", "?away=false&venue=Seoul", "?venue=Seoul", "?away=true", "?away=true&venue=Busan"] {
         let fan = visitor('a');
-        let instance = sale_at(venues, &fan).await;
+        let instance = sale_at(["Seoul", "Jeju"], &fan).await;
 
         let ticket = instance.send(&decline(&fan, query)).await.expect_status(200);
-        assert_eq!(ticket["state"], "waiting", "{venues:?} {query}");
+        assert_eq!((&ticket["state"], ticket.get("waits_for")), (&json!("waiting"), None), "{query}");
     }
 }
 
 #[tokio::test]
-async fn an_away_parameter_that_is_no_boolean_is_refused_and_keeps_the_turn() {
+async fn a_wait_with_invalid_parameters_is_refused_and_keeps_the_turn() {
     let fan = visitor('a');
     let instance = sale_at(["Seoul", "Jeju"], &fan).await;
 
-    let refused = instance.send_expecting_refusal(decline(&fan, "?away=seoul")).await;
-    assert_eq!(refused.expect_problem(400, "malformed")["field"], "away");
+    for (query, status, problem) in [
+        ("?away=seoul", 400, "malformed"),
+        ("?away=true&venue=Seoul&seats=two", 400, "malformed"),
+        ("?away=true&venue=Seoul&seats=0", 422, "invalid"),
+        ("?away=true&venue=Seoul&seats=99", 409, "too-many-seats"),
+    ] {
+        instance.send_expecting_refusal(decline(&fan, query)).await.expect_problem(status, problem);
+    }
 }
 
 #[tokio::test]

@@ -9,7 +9,7 @@ use rand::seq::IndexedRandom;
 use usher_command::draw_keys::DrawKeys;
 use usher_command::writer::Reply;
 use usher_events::draw::commitment;
-use usher_events::event::TicketState;
+use usher_events::event::{Party, TicketState};
 use usher_events::ids::{
     Actor, AdmissionId, BookingId, CommandId, ExtensionId, HoldId, OpeningId, PaymentReference, PlanName,
     SeatId, ShowingId, Ticket,
@@ -63,6 +63,11 @@ fn showing(name: &str) -> Showing {
         venue: Some(venue),
         ..halls::showing(ShowingId::new(name).unwrap(), "The concert", starts_at, plan)
     }
+}
+
+/// Waits for the venue to which the operator adds showings.
+pub(crate) fn wait_for_venue(ticket: Ticket) -> Command {
+    Command::WaitForVenue { ticket, venue: "south".to_owned(), party: Party { seats: 2, wheelchair: false } }
 }
 
 fn seat(i: usize) -> SeatId {
@@ -301,7 +306,11 @@ impl Client {
             VisitorGoal::Join => Command::join(ticket),
             VisitorGoal::Enter => Command::Enter { ticket },
             VisitorGoal::HoldSeats if random.random_bool(0.1) => {
-                Command::Decline { ticket, go_away: random.random_bool(0.7) }
+                if random.random_bool(0.7) {
+                    wait_for_venue(ticket)
+                } else {
+                    Command::Decline { ticket }
+                }
             }
             VisitorGoal::HoldSeats => self.hold_command(HoldId(random_uuid(random)), ticket, random),
             VisitorGoal::Pay(hold, 0) => return self.payment_request(hold, ticket, random),

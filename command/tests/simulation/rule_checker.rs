@@ -14,7 +14,7 @@ use usher_log::record::{StoredRecord, chain};
 use usher_opening::{Command, schedule_id};
 use usher_testing::rule;
 
-use crate::simulation::crowd::{self, opening};
+use crate::simulation::crowd::{self, opening, wait_for_venue};
 use crate::simulation::summary::CoverageCounts;
 use crate::simulation::world::World;
 
@@ -65,7 +65,6 @@ fn coverage_counts(world: &World, records: &[StoredRecord], valid: &[ValidRecord
         void_records: (records.len() - valid.len()) as u64,
         replies: world.replies.len() as u64,
         archived_refusals: world.replies.iter().filter(|answer| answer.is_archived_refusal()).count() as u64,
-        follow_ups: world.replies.iter().filter(|answer| answer.has_follow_up()).count() as u64,
         outages: world.observers.values().map(|observer| observer.outage_ends.len() as u64).sum(),
         ..world.coverage_counts
     };
@@ -86,6 +85,7 @@ fn coverage_counts(world: &World, records: &[StoredRecord], valid: &[ValidRecord
             Event::AdmissionsExpired(event) => {
                 all.missed_admissions += (event.away.len() + event.spent.len()) as u64
             }
+            Event::VisitorsCalled(event) => all.calls += event.called.len() as u64,
             Event::OpeningClosed(_) => all.closed_openings += 1,
             _ => {}
         }
@@ -113,13 +113,14 @@ fn check_no_duplicate_effects(valid: &[ValidRecord<'_>]) -> Result<(), String> {
     let mut seen = HashSet::new();
     for record in valid {
         // A visitor who declined can be admitted again, and may enter, decline or leave once in each turn.
-        if let Event::VisitorsAdmitted(event) = &*record.event {
-            for ticket in event.admitted.iter().map(|admitted| admitted.ticket) {
-                let decline = Command::Decline { ticket };
-                for command in [Command::Enter { ticket }, decline, Command::LeaveWindow { ticket }] {
+        if matches!(*record.event, Event::VisitorsAdmitted(_) | Event::VisitorsCalled(_)) {
+            record.event.tickets(|&ticket| {
+                let ends_turn =
+                    [Command::Decline { ticket }, wait_for_venue(ticket), Command::LeaveWindow { ticket }];
+                for command in ends_turn.into_iter().chain([Command::Enter { ticket }]) {
                     seen.remove(&command.own_id(&command.digest(&opening())).unwrap());
                 }
-            }
+            });
         }
 
         let headers = &record.stored.record.headers;

@@ -31,8 +31,8 @@ pub(crate) struct CoverageCounts {
     pub(crate) other_venues: u64,
     /// Cancellations that were refused under the visitor's rules.
     pub(crate) late_cancellations: u64,
-    /// Declines after which the visitor was marked away in a second record.
-    pub(crate) follow_ups: u64,
+    /// Calls of visitors who waited for a venue.
+    pub(crate) calls: u64,
     /// How often an owner was without service for more than ten seconds.
     pub(crate) outages: u64,
 }
@@ -57,7 +57,7 @@ impl CoverageCounts {
         self.follower_receipts += other.follower_receipts;
         self.other_venues += other.other_venues;
         self.late_cancellations += other.late_cancellations;
-        self.follow_ups += other.follow_ups;
+        self.calls += other.calls;
         self.outages += other.outages;
     }
 }

@@ -12,11 +12,10 @@ use rand::rngs::StdRng;
 use rand::{RngExt, SeedableRng};
 use tempfile::TempDir;
 use usher_command::writer::{Output, Partition, Reply, SubmittedCommand, WriterConfig, WriterRules};
-use usher_events::event::TicketState;
 use usher_events::time::Timestamp;
 use usher_log::AppendReport;
 use usher_log::simulated::{FaultRates, SimulatedLog};
-use usher_opening::{Command, CommandResult, Refusal, Request};
+use usher_opening::{Command, Refusal, Request};
 use usher_spill::SpillFile;
 
 pub(crate) use self::receipts::ObservedReceipt;
@@ -56,13 +55,6 @@ pub(crate) struct ObservedReply {
 }
 
 impl ObservedReply {
-    /// Whether the reply is to a decline that also marked the visitor away. It then reflects two records.
-    pub(crate) fn has_follow_up(&self) -> bool {
-        let Reply::Done { created: true, resource, .. } = &self.reply else { return false };
-        matches!(self.request.command, Command::Decline { go_away: true, .. })
-            && matches!(**resource, CommandResult::Ticket { state: TicketState::Away, .. })
-    }
-
     /// Whether the reply is a refusal because the opening is archived.
     pub(crate) fn is_archived_refusal(&self) -> bool {
         matches!(&self.reply, Reply::Refused { refusal, .. } if matches!(**refusal, Refusal::Archived { .. }))

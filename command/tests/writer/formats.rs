@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
 use usher_command::writer::WriterConfig;
-use usher_events::event::Event;
+use usher_events::event::{Event, Party};
 use usher_events::formats;
 use usher_events::ids::{HoldId, PaymentId};
 use usher_opening::{Command, Refusal};
@@ -90,4 +90,31 @@ fn other_commands_are_written_in_the_old_format_while_an_older_instance_runs() {
     assert_eq!(*cluster.expect_refused(refused).0, Refusal::OlderInstances);
     assert!(cluster.events().iter().all(|event| event.format() == 1));
     assert!(cluster.events().iter().any(|event| matches!(event, Event::SeatsHeld(_))));
+}
+
+#[test]
+fn a_wait_for_a_venue_is_a_plain_decline_while_an_older_instance_runs() {
+    let (mut cluster, format) = with_older_instance();
+    format.store(formats::NEWEST, Ordering::Relaxed);
+    let Command::Schedule(mut sale) = schedule(&draw_keys("k")) else {
+        panic!("expected `Command::Schedule`")
+    };
+    sale.policy.only_while_seats_last = true;
+    sale.showings[0].venue = Some("Seoul".to_owned());
+    cluster.send_ok(0, Command::Schedule(sale));
+    cluster.advance_to(crate::writer::commands::at(1));
+    cluster.send_ok(0, join(1));
+    cluster.advance_to(crate::writer::commands::at(2));
+    cluster.append_and_report(0);
+
+    let Command::Join { ticket, .. } = join(1) else { panic!("expected `Command::Join`") };
+    let party = Party { seats: 1, wheelchair: false };
+    let wait = Command::WaitForVenue { ticket, venue: "Seoul".to_owned(), party };
+    format.store(formats::VENUE_WAITS - 1, Ordering::Relaxed);
+    cluster.send_ok(0, wait.clone());
+    assert!(matches!(cluster.events().last(), Some(Event::VisitorsRequeued(_))));
+
+    format.store(formats::VENUE_WAITS, Ordering::Relaxed);
+    cluster.send_ok(0, wait);
+    assert!(matches!(cluster.events().last(), Some(Event::VenueWaitStarted(_))));
 }

@@ -20,8 +20,6 @@ struct LogReplay<'a> {
     history_checker: HistoryChecker,
     /// The digest of each command accepted so far, by command id.
     accepted_digests: HashMap<CommandId, Hash>,
-    /// The command id of the previous record, if that is a valid decline.
-    previous_decline: Option<CommandId>,
     taken_over_at: Timestamp,
     closed_at: Option<Timestamp>,
     empty_opening: Opening,
@@ -38,7 +36,6 @@ pub(super) fn check_replies(
         state: PartitionState::default(),
         history_checker: HistoryChecker::new(opening()),
         accepted_digests: HashMap::new(),
-        previous_decline: None,
         taken_over_at: Timestamp::default(),
         closed_at: None,
         empty_opening: Opening::default(),
@@ -93,7 +90,7 @@ impl LogReplay<'_> {
         let answers = self.replies_by_position.remove(&(stored.offset + 1)).unwrap_or_default();
         if let (Some(event), true) = (event, stored.record.key.is_some()) {
             self.check_timer_order(event, stored)?;
-            let own = answers.iter().find(|observed| is_created(observed) && !observed.has_follow_up());
+            let own = answers.iter().find(|observed| is_created(observed));
             if let Some(observed) = own {
                 self.check_decision_is_deterministic(&observed.request, event)?;
             }
@@ -116,9 +113,6 @@ impl LogReplay<'_> {
             self.check_reply(observed, event.is_some().then_some(id))
                 .map_err(|violation| format!("{name} {}: {violation}", observed.request.id))?;
         }
-        let is_by_timer = stored.record.headers.actor.starts_with("timer:");
-        self.previous_decline =
-            (matches!(event, Some(Event::VisitorsRequeued(_))) && !is_by_timer).then_some(id);
         Ok(())
     }
 
@@ -146,9 +140,7 @@ impl LogReplay<'_> {
     /// Checks that all due timers are decided before a command, and that a timer's event was due.
     fn check_timer_order(&self, event: &Event, stored: &StoredRecord) -> Result<(), String> {
         let actor = &stored.record.headers.actor;
-        // A decline's follow-up precedes the timers that the decline has made due.
-        let is_follow_up = matches!(event, Event::VisitorsWentAway(_)) && self.previous_decline.is_some();
-        if is_follow_up || matches!(event, Event::RefusalsCounted(_)) {
+        if matches!(event, Event::RefusalsCounted(_)) {
             return Ok(());
         }
 
@@ -195,8 +187,7 @@ impl LogReplay<'_> {
         let Request { id, digest, command, .. } = &observed.request;
         match &observed.reply {
             Reply::Done { created, resource, .. } => {
-                let is_logged =
-                    last == Some(*id) || observed.has_follow_up() && self.previous_decline == Some(*id);
+                let is_logged = last == Some(*id);
                 rule!(!created || is_logged, "the command was acknowledged, but is not in the log");
                 let now = self.opening().resource(command);
                 rule!(**resource == now, "the reply was {resource:?}, but replaying the log gives {now:?}");

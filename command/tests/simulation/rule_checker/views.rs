@@ -1,7 +1,7 @@
 //! Checks that a view is a pure function of a log prefix: its results do not depend on how the log was
 //! batched, and they match the aggregate.
 
-use usher_events::event::Event;
+use usher_events::event::{Event, TicketState};
 use usher_events::states::HoldState;
 use usher_log::record::StoredRecord;
 use usher_opening::{Command, CommandResult};
@@ -102,7 +102,9 @@ impl Views {
                 Event::VisitorJoined(event) => {
                     let view = self.queues.ticket(&opening(), 0, &event.ticket).await;
                     let view = view.map_err(|fault| fault.to_string())?.value;
-                    let view = view.map(|view| (view.state, view.number));
+                    let view = view.map(|view| {
+                        (if view.waits_for_venue { TicketState::Waiting } else { view.state }, view.number)
+                    });
                     let known = chained.opening.queue().ticket(&event.ticket);
                     rule!(
                         view == known,

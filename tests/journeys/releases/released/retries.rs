@@ -87,6 +87,10 @@ impl RecordedCommands {
         log: &str,
         settings: &[(String, String)],
     ) {
+        // 0.9.0 recorded a wait for a venue only as a decline, so the first retry starts the wait.
+        for command in self.commands.iter().filter(|command| command.route.contains("?away=true")) {
+            command.send(api).await;
+        }
         let events_before = self.count_events(log, settings).await;
 
         for command in &self.commands {

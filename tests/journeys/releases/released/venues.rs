@@ -96,7 +96,7 @@ async fn wait_for_seoul(sale: &mut CommandRecorder<'_>) -> Value {
     let route = format!("DELETE /tickets/{}/admission?away=true&venue=Seoul", fan.ticket);
 
     let waiting = sale.send(&route, &fan.secret, Value::Null).await;
-    assert_eq!(waiting["state"], "away", "{waiting}");
+    assert_eq!(waiting["waits_for"]["venue"], "Seoul", "{waiting}");
     waiting
 }
 
