@@ -57,7 +57,7 @@ struct Rate {
     /// Maximum admissions per minute. If null, only the capacity applies.
     #[schema(required = true, example = 600)]
     limit_per_minute: Option<u32>,
-    /// Maximum number of visitors admitted or inside at once.
+    /// Maximum number of visitors admitted or inside at once. Visitors who are called for a venue may exceed it.
     #[schema(example = 200)]
     capacity: u32,
     /// Number of admissions in the last five minutes, without calls to a venue.

@@ -1,7 +1,7 @@
 // @ts-check
 // The dashboard screen: the sale's progress and the service's health.
 
-import { STALE_AFTER_MS, viewAgeMs, activeAlarm, isReceiverFailing } from "../monitoring/alarms.js";
+import { STALE_AFTER_MS, viewAgeMs, activeAlarm, isReceiverFailing, roomTaken } from "../monitoring/alarms.js";
 import { axisMaximum, drawLineChart, scaleSeries } from "../widgets/chart.js";
 import { isSameVenue } from "../hall/same-hall.js";
 import { seatsLeft } from "../hall/seats-left.js";
@@ -62,7 +62,7 @@ function salesPipeline(shell, total) {
     stage(
       "inside",
       messages.inside,
-      number(status.admitted + status.inside),
+      number(roomTaken(status)),
       shell.may("manage") ? html("a", { href: shell.link("rules") }, capacityText) : capacityText,
     ),
   ];

@@ -103,12 +103,16 @@ const hasNoRecentAdmissions = ({ flowing: flowDocument }) =>
     .slice(-NO_ADMISSIONS_ALARM_S / flowDocument.bucket_s - 1)
     .every(({ admitted }) => admitted === 0);
 
+/** The visitors who take room in the seat window. Called fans take none until they enter.
+ * @param {SaleContext["status"]} status */
+export const roomTaken = ({ admitted, called = 0, inside }) => admitted - called + inside;
+
 /** The banner for a seat window that is full of visitors who have not come in. @type {Alarm} */
 export const heldUpBanner = ({ status }) =>
   status.held_up && {
     name: "held-up",
     says: messages.heldUp,
-    more: messages.heldUpDetail(formatPeople(status.admitted), formatPeople(status.waiting)),
+    more: messages.heldUpDetail(formatPeople(status.admitted - (status.called ?? 0)), formatPeople(status.waiting)),
   };
 
 /** Missed turns normally free the seat window within two minutes. @type {Alarm} */
@@ -129,7 +133,7 @@ function admissionsStuckAlarm(sale) {
   const occupied = status.admitted + status.inside;
   // With `only_while_seats_last`, the policy deliberately holds back visitors for whom no seat would be left.
   if (status.sold_out || (policy?.only_while_seats_last && occupied > 0)) return null;
-  const free = number(status.rate.capacity - occupied);
+  const free = number(status.rate.capacity - roomTaken(status));
   return (
     hasNoRecentAdmissions(monitor) && {
       name: "stuck",

@@ -3,7 +3,7 @@
 
 import { ignoreApiError } from "../shell/api-client.js";
 import { Poll } from "../shell/polling.js";
-import { viewAgeMs } from "./alarms.js";
+import { roomTaken, viewAgeMs } from "./alarms.js";
 import { Flow } from "../flow.js";
 import { seatsLeft } from "../hall/seats-left.js";
 import { paceOf, soldOverTime } from "./pace.js";
@@ -132,8 +132,7 @@ export class SaleMonitor {
     const now = shell.now();
     this.line.push([now, status.lobby + status.waiting]);
     if (this.line.length > MAX_QUEUE_LENGTH_SAMPLES) this.line = this.line.filter((_, index) => index % 2 === 0);
-    const hasRoom =
-      ["open", "draining"].includes(status.state) && status.admitted + status.inside < status.rate.capacity;
+    const hasRoom = ["open", "draining"].includes(status.state) && roomTaken(status) < status.rate.capacity;
     this.roomSince = hasRoom && status.waiting > 0 ? (this.roomSince ?? now) : null;
     if (!status.sold_out) this.earlierMessage = status.message;
   }

@@ -1,6 +1,7 @@
 // @ts-check
 // The rules screen, on which an operator changes a published opening's policy, times and halls.
 
+import { roomTaken } from "../monitoring/alarms.js";
 import { relayUrl } from "./beacon.js";
 import { actionLog } from "../keys/action-log.js";
 import { editedValues, patchOf, readInput, syncForm, timeField, titleFields, titleValues } from "../widgets/edits.js";
@@ -171,7 +172,7 @@ export async function mount(section, shell) {
   );
   function refresh() {
     const { status } = shell;
-    const [taken, capacity] = [status.admitted + status.inside, status.rate.capacity].map(number);
+    const [taken, capacity] = [roomTaken(status), status.rate.capacity].map(number);
     redraw(title, messages.occupancy(taken, capacity));
     syncForm(policy, current());
     updateDisabled();

@@ -276,6 +276,7 @@ promise-draw = A draw decides the order of the lobby.
 promise-numbers = Later arrivals queue behind the lobby, in order of arrival.
 promise-order = Nobody is admitted ahead of a waiting visitor with a lower number, unless that visitor has passed up the free seats.
 promise-capacity = At most { $visitors } admitted or inside at once.
+promise-except-calls = Visitors who wait for a venue are called in that venue's order, and may enter a full seat window.
 promise-entry = Visitors enter and choose seats only after admission.
 promise-seats = No seat of a showing has two holders.
 promise-shares = At most { $seats } for each visitor.

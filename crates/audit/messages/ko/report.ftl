@@ -260,6 +260,7 @@ promise-draw = 대기실의 순서는 추첨으로 정합니다.
 promise-numbers = 이후 도착한 사람은 도착 순서대로 뒤에 섭니다.
 promise-order = 앞 번호가 기다리는 동안 뒤 번호는 입장하지 않습니다. 남은 좌석을 이미 사양한 방문자는 예외입니다.
 promise-capacity = 동시 입장 인원은 최대 { $visitors }입니다.
+promise-except-calls = 극장 대기자는 극장별 순서대로 호출되며, 정원이 차 있어도 입장할 수 있습니다.
 promise-entry = 방문자는 입장 허가를 받아야 들어가서 좌석을 고를 수 있습니다.
 promise-seats = 한 회차의 좌석을 두 사람에게 배정하지 않습니다.
 promise-shares = 1인당 최대 { $seats }까지 예매할 수 있습니다.

@@ -58,7 +58,14 @@ impl ReportPage<'_> {
         let policy = policy::policy_at_opening(self.history);
         let visitors = self.count_with_unit("visitors", policy.capacity);
         let seats = self.count_with_unit("seats", policy.max_seats);
-        t!(self, &format!("promise-{}", api_name(&rule)), visitors = visitors, seats = seats)
+        let promise = t!(self, &format!("promise-{}", api_name(&rule)), visitors = visitors, seats = seats);
+
+        match rule {
+            Rule::Order | Rule::Capacity if !self.figures.waits.is_empty() => {
+                format!("{promise} {}", t!(self, "promise-except-calls"))
+            }
+            _ => promise,
+        }
     }
 
     /// Summarises what the log shows about a rule that was not violated.

@@ -56,8 +56,12 @@ impl Rule {
         match self {
             Self::Draw => "the lobby's order follows from the published seed and list",
             Self::Numbers => "later visitors queue behind the lobby, in order of arrival",
-            Self::Order => "nobody is admitted before a present visitor with a smaller number",
-            Self::Capacity => "the number of visitors admitted or inside never exceeds the capacity",
+            Self::Order => {
+                "nobody is admitted before a present visitor with a smaller number, and calls keep each venue's order"
+            }
+            Self::Capacity => {
+                "no admission fills the seat window beyond its capacity; called visitors may enter a full one"
+            }
             Self::Entry => "only admitted visitors choose seats",
             Self::Seats => "no seat has two holders",
             Self::Shares => "no queue ticket or signed-in person books more seats than the limit",
