@@ -959,7 +959,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get the free, held and booked seats of each venue, and the fans who asked to wait for it, for staff.
+         * Get the free, held and booked seats of each venue, and the fans who wait for it, for staff.
          * @description Cancelled showings, and those that name no venue, are left out. The data can be up to a second old, unless `after`
          *     requires newer data.
          */
@@ -1172,9 +1172,12 @@ export interface paths {
          *     They keep their number and their place on the waitlist, and no miss is counted. Admissions skip them until a seat
          *     is free that was not free when they declined.
          *
-         *     While the sale is `wide` (see `GET .../venues`), that seat is probably at another venue. With `away=true`, the visitor
-         *     is then also marked away, unless they are on the waitlist. If the response says `away`, stop the heartbeats until
-         *     their venue has seats. This request does not count as a heartbeat, so a retry leaves them away.
+         *     With `away=true` and a `venue`, the visitor waits for that venue instead, and needs no heartbeats. When a showing
+         *     there gains enough seats, usher calls the waiting visitors in the order of their numbers: it admits them, sets seats
+         *     aside for them, and sends the webhook `visitor.admitted`. They are not called for a showing that has enough seats
+         *     now. They wait only if the response has `waits_for`, and can repeat the request to change their venue or party.
+         *
+         *     A visitor who declines a call goes on waiting, for seats that become free later.
          */
         delete: operations["decline_admission"];
         options?: never;
@@ -1192,7 +1195,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Get a queue ticket's missed turns and last moment to hold, and check whose it is.
+         * Get a queue ticket's missed turns, last moment to hold and wait for a venue, and check whose it is.
          * @description A device may have slept through a turn, or have stored another member's secret. The request changes nothing, is not
          *     a heartbeat, and works in every state. It is a POST because the opening's writer answers it.
          */
@@ -1272,7 +1275,7 @@ export interface paths {
          *     skipped for admission, but keeping their place. An away visitor returns to that place shortly after a heartbeat,
          *     whose response still says `away` and gives a short interval.
          *
-         *     Joining, and every command with the visitor's secret except a request for a receipt or to go away, also count as
+         *     Joining, and every command with the visitor's secret except a request for a receipt or for details, also count as
          *     heartbeats. A heartbeat is not a command: it needs no idempotency key and is safe to repeat.
          */
         post: operations["presence"];
@@ -1343,6 +1346,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/openings/{opening}/tickets/{ticket}/venue-wait": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Stop waiting for a venue.
+         * @description The visitor needs heartbeats again, and gets a turn in the order of their number. The request changes nothing for a
+         *     visitor who waits for no venue, or has been called.
+         */
+        delete: operations["stop_waiting_for_venue"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/openings/{opening}/tickets/{ticket}/waitlist": {
         parameters: {
             query?: never;
@@ -1357,8 +1381,8 @@ export interface paths {
          *     webhook `visitor.admitted` is sent, and they have the policy's `waitlist_enter_within_s` to enter. A visitor who
          *     is admitted or inside and finds no seats returns to their place on the waitlist.
          *
-         *     While the sale is `wide` (see `GET .../venues`), the waitlist takes at most a tenth of `capacity`. Decline with
-         *     `away=true` instead.
+         *     While the sale is `wide` (see `GET .../venues`), the waitlist takes at most a tenth of `capacity`. Wait for a
+         *     venue instead, with `DELETE .../admission?away=true&venue=NAME`.
          */
         put: operations["join_waitlist"];
         post?: never;
@@ -1935,7 +1959,7 @@ export interface webhooks {
         };
         get?: never;
         put?: never;
-        /** A visitor on the waitlist was admitted */
+        /** A visitor on the waitlist, or waiting for a venue, was admitted */
         post: operations["on_visitor_admitted"];
         delete?: never;
         options?: never;
@@ -2371,6 +2395,22 @@ export interface components {
              */
             starts_at: string;
         };
+        /** @description The seats that a call set aside. */
+        CallDetails: {
+            /**
+             * Format: int32
+             * @description The number of seats.
+             * @example 2
+             */
+            seats: number;
+            /**
+             * @description The showing that has the seats.
+             * @example gangnam-1-1900
+             */
+            showing: string;
+        };
+        /** @description How a call ended. */
+        CallOutcome: "held" | "held_other" | "missed" | "left" | "changed" | "declined" | "withdrawn" | (string & {});
         /** @description A check-in. */
         CameInDocument: {
             /**
@@ -2655,7 +2695,7 @@ export interface components {
             opening: string;
             /**
              * Format: int64
-             * @description Free seats, without unreleased `house` seats.
+             * @description Free seats, without unreleased `house` seats and those that are set aside for called visitors.
              * @example 212
              */
             seats_left: number;
@@ -3140,7 +3180,7 @@ export interface components {
         FlowDocument: {
             /**
              * Format: int32
-             * @description Total admissions, including repeat admissions after a miss.
+             * @description Total admissions, including repeat admissions after a miss, and calls to a venue.
              * @example 1310
              */
             admitted: number;
@@ -3154,7 +3194,7 @@ export interface components {
             bucket_s: number;
             /**
              * @description Joins and admissions per bucket over the last five minutes, oldest first. The last bucket is
-             *     incomplete.
+             *     incomplete. Calls to a venue are left out, because they do not move the queue.
              */
             buckets: components["schemas"]["BucketDocument"][];
             /**
@@ -3437,6 +3477,11 @@ export interface components {
              * @example 212
              */
             seats_left: number;
+            /**
+             * Format: int64
+             * @example 4
+             */
+            set_aside?: number;
         };
         /** @description What a showing without a price band costs. */
         HallStandard: {
@@ -3473,6 +3518,8 @@ export interface components {
              * @example 2026-03-01T11:04:20Z
              */
             at: string;
+            /** @description The call that began or ended. */
+            call?: components["schemas"]["CallDetails"];
             /** @description The door at which the guests checked in. */
             door?: string | null;
             /**
@@ -3487,6 +3534,12 @@ export interface components {
              * @description The ticket's number at the time.
              */
             number?: number | null;
+            /**
+             * @description How the call ended.
+             *
+             *     Known values: `held`, `held_other`, `missed`, `left`, `changed`, `declined`, `withdrawn`.
+             */
+            outcome?: "held" | "held_other" | "missed" | "left" | "changed" | "declined" | "withdrawn" | (string & {});
             /** @description Why an operator removed the ticket. */
             reason?: string | null;
             /**
@@ -3512,6 +3565,8 @@ export interface components {
              * @description Deadline to enter, leave or pay.
              */
             until?: string | null;
+            /** @description What the visitor began to wait for. */
+            waits_for?: components["schemas"]["WaitDetails"];
         };
         /** @description The result of one heartbeat. */
         HeardAnswer: {
@@ -4330,6 +4385,20 @@ export interface components {
              * @example 1
              */
             total: number;
+        };
+        /** @description The seats that are set aside for a called visitor. */
+        OpenCall: {
+            /**
+             * Format: int32
+             * @description The number of seats. The visitor chooses among the showing's free seats.
+             * @example 2
+             */
+            seats: number;
+            /**
+             * @description The showing that has the seats.
+             * @example gangnam-1-1900
+             */
+            showing: string;
         };
         /** @description An opening's current state. */
         OpeningAnswer: {
@@ -5420,7 +5489,7 @@ export interface components {
              *     `already-booked`, `other-seats` or `too-many-seats`. In `pass-refused` and `claim-refused`, why the
              *     token was rejected. In `no-waitlist`, one of `off`, `seats-left` and `not-waiting`. In `cannot-decline`,
              *     one of `off`, `held-seats` and `not-admitted`. In `visitors-first`, one of `not-open`, `restricted`,
-             *     `visitors-waiting` and `visitors-choosing`. In `forbidden` problems, it is `other-venue` or missing.
+             *     `visitors-waiting`, `visitors-choosing` and `set-aside`. In `forbidden` problems, it is `other-venue` or missing.
              */
             reason?: string | null;
             /** @description In `already-in` problems, the reference of the booking that is already checked in. */
@@ -5630,13 +5699,13 @@ export interface components {
         Rate: {
             /**
              * Format: int32
-             * @description Number of admissions in the last five minutes.
+             * @description Number of admissions in the last five minutes, without calls to a venue.
              * @example 2950
              */
             admitted_in_last_5_min: number;
             /**
              * Format: int32
-             * @description Maximum number of visitors admitted or inside at once.
+             * @description Maximum number of visitors admitted or inside at once. Visitors who are called for a venue may exceed it.
              * @example 200
              */
             capacity: number;
@@ -6801,6 +6870,12 @@ export interface components {
              * @example 64
              */
             held: number;
+            /**
+             * Format: int64
+             * @description How many of the free seats are set aside for called visitors. Omitted if none is.
+             * @example 4
+             */
+            set_aside?: number;
         };
         /**
          * @description Seat and category data that the seating format cannot express.
@@ -6970,6 +7045,13 @@ export interface components {
             as_of: string;
             /** @description The seats with their states. Omitted from a compact map. */
             seats?: components["schemas"]["SeatDocument"][] | null;
+            /**
+             * Format: int64
+             * @description How many seats are set aside for called visitors at this version. They are a count, so any free seat can be
+             *     held while that many remain.
+             * @example 4
+             */
+            set_aside?: number;
             /** @example gangnam-1-1900 */
             showing: string;
             /**
@@ -7578,6 +7660,16 @@ export interface components {
             seats_left?: {
                 [key: string]: number;
             };
+            /**
+             * @description Only with `seats_left=true`: how many of the seats left are set aside for called visitors, in the showings that
+             *     have any. Subtract them for everybody else.
+             * @example {
+             *       "gangnam-1-1900": 4
+             *     }
+             */
+            set_aside?: {
+                [key: string]: number;
+            };
             showings: components["schemas"]["ShowingDocument"][];
             /**
              * @description A hash of the list of showings, which changes whenever the list does. The compact status has the same
@@ -7797,9 +7889,17 @@ export interface components {
             as_of: string;
             /**
              * Format: int32
+             * @description Includes the visitors who wait for a venue.
              * @example 120
              */
             away: number;
+            /**
+             * Format: int32
+             * @description How many of the `admitted` visitors were called to a venue. They take no room in the seat window until they
+             *     enter. Omitted if there are none.
+             * @example 2
+             */
+            called?: number;
             /**
              * @description True if every showing is cancelled; otherwise omitted.
              * @example false
@@ -7942,7 +8042,7 @@ export interface components {
             showings_version?: string | null;
             /**
              * @description Whether a visitor entering now would find no seat, because all are taken, reserved or no longer on sale.
-             *     Held seats may become available again.
+             *     Held seats may become available again. Seats that are set aside count as free.
              * @example false
              */
             sold_out: boolean;
@@ -8041,11 +8141,15 @@ export interface components {
             state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
+            /** @description Only in the response to a decline: what the visitor waits for. Omitted if they wait for no venue. */
+            waits_for?: components["schemas"]["WaitsFor"];
         };
-        /** @description A queue ticket's missed turns, owner and last moment to hold. */
+        /** @description A queue ticket's missed turns, owner, last moment to hold, and wait for a venue. */
         TicketDetails: {
             /** @example 3.1042 */
             as_of: string;
+            /** @description The seats that are set aside for the visitor, from their call until their first hold or the end of their turn. */
+            call?: components["schemas"]["OpenCall"];
             /**
              * Format: date-time
              * @description Only while inside: the time from which no new hold is accepted. A hold postpones `leave_by`, but not
@@ -8066,6 +8170,8 @@ export interface components {
              * @example true
              */
             same_person: boolean | null;
+            /** @description What the visitor waits for, while they wait for a venue or are called. */
+            waits_for?: components["schemas"]["WaitsFor"];
         };
         /**
          * @description The person to compare with a queue ticket's owner.
@@ -8088,7 +8194,7 @@ export interface components {
             /**
              * Format: double
              * @description Probability that a seat is free on admission, from 0 to 1 in tenths, based on what earlier visitors took.
-             *     Only while waiting, and once some visitors have had their turn.
+             *     Only while waiting, but not for a venue, and once some visitors have had their turn.
              * @example 0.6
              */
             chance: number | null;
@@ -8126,7 +8232,7 @@ export interface components {
              */
             position: number | null;
             /**
-             * @description The ticket's state.
+             * @description The ticket's state. A visitor who waits for a venue is `waiting`.
              *
              *     Known values: `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
              * @example waiting
@@ -8405,8 +8511,7 @@ export interface components {
         VenueSales: {
             /**
              * Format: int64
-             * @description How many fans asked to wait for this venue, and have neither held seats nor lost their place since. Their pages
-             *     may be closed by now. `null` while the count is unavailable.
+             * @description How many fans wait for this venue, including those who are being called. `null` while the count is unavailable.
              * @example 96
              */
             asked_to_wait?: number | null;
@@ -8439,6 +8544,12 @@ export interface components {
              * @example 58
              */
             seats_left: number;
+            /**
+             * Format: int64
+             * @description How many seats those fans want together. `null` while the count is unavailable.
+             * @example 214
+             */
+            seats_wanted?: number | null;
             /**
              * @description Whether it has seats, and none is left that anybody may hold. Reserved wheelchair spaces may still be free.
              * @example false
@@ -8484,6 +8595,12 @@ export interface components {
              * @example 412
              */
             seats_left: number;
+            /**
+             * Format: int64
+             * @description How many of the available seats are set aside for called visitors. Subtract them for everybody else.
+             * @example 4
+             */
+            set_aside?: number;
             /** @example Lumen Gangnam */
             venue: string;
             /**
@@ -8498,7 +8615,8 @@ export interface components {
             as_of: string;
             venues: components["schemas"]["VenueSeats"][];
             /**
-             * @description Whether the sale is wide: it sells at several venues, and has more available seats than its `capacity`.
+             * @description Whether the sale is wide: it sells at several venues, and has more available seats than its `capacity`, not
+             *     counting those that are set aside.
              * @example true
              */
             wide: boolean;
@@ -8554,7 +8672,7 @@ export interface components {
                 [key: string]: components["schemas"]["ViewDocument"];
             };
         };
-        /** @description A visitor on the waitlist whose turn it is. */
+        /** @description A visitor whose turn it is, who was on the waitlist or waited for a venue. */
         VisitorAdmittedData: {
             /**
              * Format: date-time
@@ -8564,8 +8682,19 @@ export interface components {
             /** Format: int32 */
             number: number;
             opening: string;
+            /**
+             * Format: int32
+             * @description Only with `venue`: how many seats are set aside.
+             */
+            seats?: number | null;
+            /** @description Only with `venue`: the showing in which seats are set aside for the visitor. */
+            showing?: string | null;
             /** @description The visitor's queue ticket. */
             ticket: string;
+            /** @description The id of the venue that the visitor waited for. Omitted for a visitor on the waitlist. */
+            venue?: string | null;
+            /** @description The venue's name at the time of the call. Omitted unless it has been renamed. */
+            venue_name?: string | null;
         };
         /** @description A webhook whose `type` is `visitor.admitted`. */
         VisitorAdmittedEvent: components["schemas"]["WebhookEvent"] & {
@@ -8626,6 +8755,46 @@ export interface components {
             server_time: string;
             /** @description Components for which `/health/ready` reports a fault. */
             unwell: string[];
+        };
+        /** @description What a visitor began to wait for. */
+        WaitDetails: {
+            /**
+             * Format: int32
+             * @description The number of seats that the visitor needs.
+             * @example 2
+             */
+            seats: number;
+            /**
+             * @description The venue's id.
+             * @example Lumen Gangnam
+             */
+            venue: string;
+            /**
+             * @description Whether one of them must be a wheelchair space.
+             * @example false
+             */
+            wheelchair: boolean;
+        };
+        /** @description What a visitor waits for. */
+        WaitsFor: {
+            /**
+             * @description How many visitors with lower numbers wait for the same venue.
+             * @example 12
+             */
+            ahead: number;
+            /**
+             * Format: int32
+             * @description The number of seats that the visitor needs.
+             * @example 2
+             */
+            seats: number;
+            /**
+             * @description The venue, as the opening's showings spell it.
+             * @example Lumen Gangnam
+             */
+            venue: string;
+            /** @description Whether one of the seats must be a wheelchair space. */
+            wheelchair: boolean;
         };
         /**
          * @description A waiting visitor whose admission is expected in about a minute.
@@ -13202,7 +13371,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `seats-taken` lists each seat with a reason (held, booked, blocked, not_for_you), the nearest `alternative` of the same size (null if there is none or no time to search), and the labels of all these seats as `places`; `place-rule` lists the affected `seats`, each with its `rule` (no_single_seat, wheelchair_kept, companion_with_wheelchair, house_kept), the first rule again as `rule`, and the `alternative`; `sale-over` if sales for the showing have ended (`until`); `no-such-choice` if no best seats match, with `free` and a relaxation that would succeed (`would_do`); `too-many-seats`; `too-late-to-hold` after the visit's deadline (`until`), when it continues only for its existing holds; `too-many-choices`; `id-in-use`; `wrong-state`; `visitors-first` for a sales channel */
+            /** @description Problem `seats-taken` lists each seat with a reason (held, booked, blocked, not_for_you), the nearest `alternative` of the same size (null if there is none or no time to search), and the labels of all these seats as `places`; `place-rule` lists the affected `seats`, each with its `rule` (no_single_seat, wheelchair_kept, companion_with_wheelchair, house_kept), the first rule again as `rule`, and the `alternative`; `sale-over` if sales for the showing have ended (`until`); `no-such-choice` if no best seats match, with `free` and a relaxation that would succeed (`would_do`); `too-many-seats`; `too-late-to-hold` after the visit's deadline (`until`), when it continues only for its existing holds; `too-many-choices`; `id-in-use`; `wrong-state`; `visitors-first` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -13431,7 +13600,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `seats-taken`, `place-rule`, `too-many-seats` or `too-many-choices` as for a new hold; `sale-over`; `payment-under-way`: a payment is in progress; `hold-over`; `hold-booked`; `id-in-use`; `wrong-state`; `visitors-first` for a sales channel */
+            /** @description Problem `seats-taken`, `place-rule`, `too-many-seats` or `too-many-choices` as for a new hold; `sale-over`; `payment-under-way`: a payment is in progress; `hold-over`; `hold-booked`; `id-in-use`; `wrong-state`; `visitors-first` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -16826,10 +16995,14 @@ export interface operations {
     decline_admission: {
         parameters: {
             query?: {
-                /** @description `true`: in a wide sale, also mark the visitor away until their next heartbeat */
+                /** @description `true`: wait for `venue` */
                 away?: boolean;
-                /** @description The venue that the visitor waits for. It is recorded for reports, and decides nothing. A name that is not one of the opening's venues is ignored */
+                /** @description The venue to wait for. With a name that is not one of the opening's venues, the request is a plain decline */
                 venue?: string;
+                /** @description The number of seats to wait for, at most what `max_seats` still allows the visitor. The default is 1 */
+                seats?: number;
+                /** @description `true`: one of the seats must be a wheelchair space */
+                wheelchair?: boolean;
             };
             header?: never;
             path: {
@@ -16885,7 +17058,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `cannot-decline` with a reason: off, not-admitted or held-seats; `wrong-state` */
+            /** @description Problem `cannot-decline` with a reason: off, not-admitted or held-seats; `too-many-seats`; `too-many-choices`; `wrong-state` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -16896,6 +17069,15 @@ export interface operations {
             };
             /** @description Problem `gone`: the ticket is done, left or spent. Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid`: `seats` is 0 */
+            422: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -17757,6 +17939,101 @@ export interface operations {
             };
         };
     };
+    stop_waiting_for_venue: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                opening: string;
+                ticket: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Stopped, now or earlier; returns the current ticket */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketAnswer"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` or `unknown-ticket` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `wrong-state`: the opening is closed */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `gone`: the ticket is done, left or spent. Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     join_waitlist: {
         parameters: {
             query?: never;
@@ -17773,7 +18050,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Already on the waitlist */
+            /** @description Already on the waitlist, or waiting for a venue */
             200: {
                 headers: {
                     [name: string]: unknown;
