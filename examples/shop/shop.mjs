@@ -203,13 +203,13 @@ async function addContact(request) {
     ticket: TICKET_ID_PATTERN,
     email: EMAIL_PATTERN,
   });
-  const { state } = await usher.queueTicket(visitor).catch((error) => {
+  const { state, number } = await usher.queueTicket(visitor).catch((error) => {
     throw error instanceof UsherError && error.status === 404
       ? new HttpError(404, "There is no such queue ticket")
       : error;
   });
   // If the visitor is no longer waiting, no address is stored: usher's page shows their current state.
-  if (state === "waiting" && !waitlist.add({ ...visitor, email }))
+  if (state === "waiting" && !waitlist.add({ ...visitor, number: number ?? null, email }))
     throw new HttpError(409, "This queue ticket has too many addresses");
   return { back: returnUrl(visitor.opening) };
 }
@@ -217,7 +217,7 @@ async function addContact(request) {
 /**
  * Notifies an admitted visitor. Replace `console.log` with your mail service. The link contains no credentials, so it
  * works only in the browser that joined the queue.
- * @param {{opening: string, ticket: string, enter_by: string, venue?: string | null, venue_name?: string | null,
+ * @param {{opening: string, ticket: string, number: number, enter_by: string, venue?: string | null, venue_name?: string | null,
  *   seats?: number | null}} admitted It has a `venue` and `seats` if the visitor has waited for a cinema.
  */
 function notifyAdmitted(admitted) {
@@ -227,10 +227,11 @@ function notifyAdmitted(admitted) {
     : "It is your turn.";
   const send = async (/** @type {string} */ email) => {
     console.log(
-      `mail to ${email}: ${news} Open ${returnUrl(opening)} in the browser that you queued with, by ${enterBy}.`,
+      `mail to ${email}: ${news} Open ${returnUrl(opening)} in the browser that you last queued with, by ${enterBy}.`,
     );
   };
 
+  waitlist.follow(admitted);
   return venue ? waitlist.notifyOfCall(admitted, send) : waitlist.notify(admitted, send);
 }
 

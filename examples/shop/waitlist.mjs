@@ -8,6 +8,8 @@ const SCHEMA = `CREATE TABLE IF NOT EXISTS contacts (
   PRIMARY KEY (opening, ticket, email))`;
 /** The `enter_by` of the last call that the address was told of, in milliseconds since 1970. */
 const LAST_CALL = "ALTER TABLE contacts ADD COLUMN last_call INTEGER NOT NULL DEFAULT 0";
+/** The queue number, which stays when a member moves their place to another device. */
+const NUMBER = "ALTER TABLE contacts ADD COLUMN number INTEGER";
 /**
  * The most email addresses stored per queue ticket. Queue tickets are public, so a new address must never replace an
  * earlier one.
@@ -21,19 +23,38 @@ export class Waitlist {
 
   /** @param {string} file */
   constructor(file) {
-    this.#database = new Database(file, [SCHEMA, LAST_CALL]);
+    this.#database = new Database(file, [SCHEMA, LAST_CALL, NUMBER]);
   }
 
   /**
-   * @param {{opening: string, ticket: string, email: string}} contact
+   * @param {{opening: string, ticket: string, number: number | null, email: string}} contact
    * @returns {boolean} false if the ticket has too many addresses
    */
-  add({ opening, ticket, email }) {
+  add({ opening, ticket, number, email }) {
     const existing = this.#emailsForTicket(opening, ticket);
     if (existing.includes(email)) return true;
     return (
       existing.length < MAX_EMAILS_PER_TICKET &&
-      this.#database.run("INSERT INTO contacts (opening, ticket, email) VALUES (?, ?, ?)", opening, ticket, email)
+      this.#database.run(
+        "INSERT INTO contacts (opening, ticket, number, email) VALUES (?, ?, ?, ?)",
+        opening,
+        ticket,
+        number,
+        email,
+      )
+    );
+  }
+
+  /**
+   * Moves the addresses of a place's earlier queue tickets to its current one.
+   * @param {{opening: string, ticket: string, number: number}} place
+   */
+  follow({ opening, ticket, number }) {
+    this.#database.run(
+      "UPDATE OR IGNORE contacts SET ticket = ? WHERE opening = ? AND number = ?",
+      ticket,
+      opening,
+      number,
     );
   }
 

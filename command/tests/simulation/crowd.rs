@@ -67,7 +67,7 @@ fn showing(name: &str) -> Showing {
 
 /// Waits for the venue to which the operator adds showings.
 pub(crate) fn wait_for_venue(ticket: Ticket) -> Command {
-    Command::WaitForVenue { ticket, venue: "south".to_owned(), party: Party { seats: 2, wheelchair: false } }
+    Command::WaitForVenue { ticket, venue: "south".to_owned(), party: Party { seats: 3, wheelchair: false } }
 }
 
 fn seat(i: usize) -> SeatId {
@@ -133,7 +133,7 @@ pub(crate) fn schedule(now: Timestamp, random: &mut StdRng) -> Request {
             payment: if random.random_bool(0.2) { Payment::None } else { Payment::Merchant },
             late_payment_grace_s: 60,
             misses: 2,
-            only_while_seats_last: random.random_bool(0.3),
+            only_while_seats_last: random.random_bool(0.6),
             cancel_until_s: random.random_bool(0.5).then_some(0),
             ..Policy::default()
         },
@@ -305,7 +305,7 @@ impl Client {
         let command = match goal {
             VisitorGoal::Join => Command::join(ticket),
             VisitorGoal::Enter => Command::Enter { ticket },
-            VisitorGoal::HoldSeats if random.random_bool(0.1) => {
+            VisitorGoal::HoldSeats if random.random_bool(0.2) => {
                 if random.random_bool(0.7) {
                     wait_for_venue(ticket)
                 } else {

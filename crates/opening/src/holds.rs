@@ -11,7 +11,7 @@ mod state;
 use std::collections::BTreeMap;
 
 use usher_events::event::{
-    ExpiredHold, HoldExtended, HoldReleased, HoldSwapped, HoldsExpired, SeatsHeld, TicketState,
+    ExpiredHold, HoldExtended, HoldReleased, HoldSwapped, HoldsExpired, Party, SeatsHeld, TicketState,
 };
 use usher_events::ids::{Actor, ExtensionId, HoldId, SeatId, ShowingId, Ticket};
 use usher_events::prices::Fares;
@@ -22,7 +22,7 @@ pub(crate) use self::customers::Customers;
 pub(crate) use self::hold::Hold;
 pub(crate) use self::state::Holds;
 use crate::choosing::{BestSeatsRequest, MAX_BEST_SEATS};
-use crate::indexes::SeatIndex;
+use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::{CommandResult, Decision, MAX_MEMBERS, Opening, Refusal, take_within_event_limit};
 
 /// The maximum seats in one hold, even the venue's own. At this size, one swap event can list all old and all
@@ -57,9 +57,7 @@ impl Opening {
         let (at, indexes) = self.inventory.require_seats(showing, seats)?;
         self.inventory.check_on_sale(at, ticket, now, &self.policy)?;
         let fares = self.inventory.fares(at, &indexes, ticket_types, None)?;
-        let rules = self.inventory.rules_for(at, ticket, now, &self.policy);
-        self.inventory.check_seats(at, rules, &[], &indexes, wheelchair)?;
-        self.check_keeps_set_aside(now, &ticket, at, &[], &indexes)?;
+        self.check_may_take(now, ticket, at, &[], &indexes, wheelchair)?;
         Ok(self.accept_hold(now, hold, ticket, showing, seats.to_vec(), fares))
     }
 
@@ -82,8 +80,11 @@ impl Opening {
         self.check_seat_limit(&ticket, count, None)?;
         self.check_channel_may_take(now, &ticket, count)?;
 
-        let (at, indexes) =
-            self.inventory.choose_best(showing, best, ticket_types, ticket, now, &self.policy)?;
+        let party = Party { seats: best.count, wheelchair: best.wheelchair };
+        let (at, indexes) = self
+            .inventory
+            .choose_best(showing, best, ticket_types, ticket, now, &self.policy)
+            .map_err(|refusal| self.without_set_aside_suggestion(refusal, now, &ticket, &[], party))?;
         self.check_keeps_set_aside(now, &ticket, at, &[], &indexes)?;
         let seats = self.inventory.seat_ids(at, &indexes);
 
@@ -96,6 +97,25 @@ impl Opening {
                 other => other,
             })?;
         Ok(self.accept_hold(now, hold, ticket, showing, seats, fares))
+    }
+
+    /// Refuses unless `seats` are free or `own`, follow the seating rules, and leave enough for the called visitors.
+    fn check_may_take(
+        &self,
+        now: Timestamp,
+        ticket: Ticket,
+        at: ShowingIndex,
+        own: &[SeatIndex],
+        seats: &[SeatIndex],
+        wheelchair: bool,
+    ) -> Result<(), Refusal> {
+        let rules = self.inventory.rules_for(at, ticket, now, &self.policy);
+        let party = Party { seats: u32::try_from(seats.len()).unwrap_or(u32::MAX), wheelchair };
+
+        self.inventory
+            .check_seats(at, rules, own, seats, wheelchair)
+            .map_err(|refusal| self.without_set_aside_suggestion(refusal, now, &ticket, own, party))?;
+        self.check_keeps_set_aside(now, &ticket, at, own, seats)
     }
 
     fn accept_hold(
@@ -221,9 +241,7 @@ impl Opening {
         }
 
         if !has_same_seats {
-            let rules = self.inventory.rules_for(at, ticket, now, &self.policy);
-            self.inventory.check_seats(at, rules, held, &indexes, wheelchair)?;
-            self.check_keeps_set_aside(now, &ticket, at, held, &indexes)?;
+            self.check_may_take(now, ticket, at, held, &indexes, wheelchair)?;
         }
 
         let freed = self.inventory.seat_ids(at, &released_seats);

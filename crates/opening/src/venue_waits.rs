@@ -8,10 +8,13 @@ mod calls;
 mod queues;
 
 use serde::Serialize;
-use usher_events::event::{CallOutcome, CallsEnded, Party, TicketState, VenueWaitStarted, VenueWaitStopped};
+use usher_events::event::{
+    CallOutcome, CallsEnded, Event, Party, TicketState, VenueWaitStarted, VenueWaitStopped,
+};
+use usher_events::halls::PlaceKey;
 use usher_events::ids::{ShowingId, Ticket};
 use usher_events::time::Timestamp;
-use usher_events::venues::name_key;
+use usher_events::venues::{name_key, showings_in};
 
 pub(crate) use self::calls::Calls;
 use self::queues::Terms;
@@ -19,6 +22,8 @@ pub(crate) use self::queues::VenueQueues;
 use crate::choosing::MAX_BEST_SEATS;
 use crate::holds::check_seat_count;
 use crate::indexes::ShowingIndex;
+use crate::inventory::SeatChanges;
+use crate::queue::Entry;
 use crate::{ApplyError, Decision, Opening, Refusal};
 
 /// How often a waiting visitor may change their venue or party. It bounds what one visitor adds to the log.
@@ -31,6 +36,10 @@ pub struct WaitsFor {
     /// The venue, as the opening's showings spell it.
     #[cfg_attr(feature = "schema", schema(example = "Lumen Gangnam"))]
     pub venue: String,
+    /// The venue's new name, if it has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schema(nullable = false, example = "Lumen Gangnam Station"))]
+    pub venue_name: Option<String>,
     /// The number of seats that the visitor needs.
     #[cfg_attr(feature = "schema", schema(example = 2))]
     pub seats: u32,
@@ -62,6 +71,7 @@ impl Opening {
 
         Some(WaitsFor {
             venue: terms.venue.clone(),
+            venue_name: self.hall_summary().names().venue(Some(&terms.venue)).map(str::to_owned),
             seats,
             wheelchair,
             ahead: self.venue_queues.ahead(number),
@@ -95,12 +105,15 @@ impl Opening {
         party: Party,
     ) -> Result<Decision, Refusal> {
         let declined = self.decline(now, ticket)?;
-        let Some(venue) = self.venue_named(venue) else { return Ok(declined) };
+        let Some(venue) = self.venue_named(venue).or_else(|| self.venue_renamed_to(venue)) else {
+            return Ok(declined);
+        };
 
-        let number = self.queue.require(&ticket)?.number;
+        let Entry { number, state, .. } = self.queue.require(&ticket)?;
         let is_same = |terms: &Terms| terms.party == party && terms.venue_key == name_key(venue);
         if self.venue_queues.terms(number).is_some_and(is_same) {
-            return Ok(declined);
+            // A retry must not decline a call that has arrived since the first attempt.
+            return Ok(if state == TicketState::Admitted { Decision::Repeated } else { declined });
         }
 
         self.lifecycle.check_not_closed()?;
@@ -115,6 +128,12 @@ impl Opening {
 
         let venue = venue.to_owned();
         Ok(Decision::Accepted(VenueWaitStarted { at: now, ticket, number, venue, party }.into()))
+    }
+
+    fn venue_renamed_to(&self, name: &str) -> Option<&str> {
+        let key = PlaceKey::new(Some(name), None);
+        let (_, renamed) = self.hall_summary().names().aliases().find(|(alias, _)| *alias == key)?;
+        self.venue_named(renamed.venue.as_deref()?)
     }
 
     /// Returns a visitor who waits for a venue to the ordinary queue.
@@ -154,7 +173,8 @@ impl Opening {
     pub(crate) fn apply_wait_started(&mut self, event: &VenueWaitStarted) -> Result<(), ApplyError> {
         let VenueWaitStarted { at, ticket, number, ref venue, party } = *event;
         let venue_key = name_key(venue);
-        let passed_up = self.showings_with_room(&venue_key, party, at);
+        let with_room = self.showings_with_room(&venue_key, party, at).into_iter();
+        let passed_up = with_room.map(|showing| self.venue_queues.pass_up(showing, party)).collect();
         let last_declined_gain = match self.calls.get(number) {
             Some(_) => self.calls.gain_count(),
             None => self.venue_queues.terms(number).map_or(0, |terms| terms.last_declined_gain),
@@ -165,6 +185,16 @@ impl Opening {
         self.venue_queues.start(number, terms);
         self.visits.apply_ended(&ticket);
         self.queue.apply_waits_for_venue(&ticket, at)
+    }
+
+    /// After each event, ends the offers whose seats are gone. Nobody has passed up the seats that come back later.
+    fn end_passed_up_offers(&mut self, event: &Event, changes: &SeatChanges) {
+        let changes_rules = matches!(event, Event::PolicyChanged(_)) || !showings_in(event).is_empty();
+        let all = if changes_rules { self.venue_queues.showings_with_offers() } else { Vec::new() };
+
+        for at in changes.changed.iter().map(|showing| showing.at).chain(all) {
+            self.venue_queues.end_offers(at, || self.inventory.supply(at, event.at(), &self.policy));
+        }
     }
 
     pub(crate) fn apply_wait_stopped(&mut self, event: &VenueWaitStopped) -> Result<(), ApplyError> {

@@ -168,7 +168,8 @@ why-call-missed = The call was missed, and its seats were no longer set aside.
 why-call-left = The call ended with the visit, and its seats were no longer set aside.
 why-call-changed = The call ended because the visitor chose another venue or party, and its seats were no longer set aside.
 why-call-declined = Declined the call, and went on waiting for seats that become free later.
-why-call-withdrawn = The call was withdrawn, because staff had taken the seats or they had gone off sale. The visitor went on waiting.
+why-call-withdrawn = The call was withdrawn, because staff had taken the seats, they had gone off sale or to another venue, or the sale had closed. The visitor went on waiting.
+why-calls-none = Nobody was called there. A showing calls only parties that fit and have not passed it up, and not during a pause or the last hour of its sale.
 why-calls-lower =
     { $calls ->
         [one] 1 call there went to a lower number.

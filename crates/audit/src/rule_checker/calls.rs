@@ -87,10 +87,14 @@ impl SaleState {
                 self.record_gain(showing, event.at());
             }
             self.calls.suspect(showing);
+            self.count_shortages(showing..=showing, event.at());
         }
 
         if !showings_in(event).is_empty() {
             self.waits.forget_venues_of_showings();
+        }
+        if !showings_in(event).is_empty() || matches!(event, Event::PolicyChanged(_)) {
+            self.count_shortages(.., event.at());
         }
         if matches!(event, Event::PolicyChanged(_) | Event::OpeningClosed(_)) {
             let Calls { gains, may_call, may_withdraw, .. } = &mut self.calls;

@@ -1,6 +1,7 @@
 //! Checks the start and the end of a visitor's wait for a venue, and tracks who waits where.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeBounds;
 use std::sync::Arc;
 
 use hashbrown::HashMap;
@@ -12,6 +13,7 @@ use usher_events::venues::name_key;
 use super::ViolationKind;
 use super::check::{ActorKind, EventCheck};
 use super::sale::SaleState;
+use super::set_aside::Promises;
 
 const MAX_PARTY_SEATS: u32 = 100;
 /// How often a visitor may change their venue or party between two turns.
@@ -21,8 +23,8 @@ const MAX_CHANGES_IN_A_ROW: u32 = 16;
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Wish {
     pub(super) party: Party,
-    /// The indexes of the showings that had room for the party when the wait began, in ascending order.
-    passed_up: Vec<u32>,
+    /// The showings that had room for the party when the wait began, by index, each with its count of `shortages` then.
+    passed_up: BTreeMap<u32, u32>,
     /// How many gains of seats the opening had had when the visitor last declined a call. Only later ones call them.
     pub(super) declined_gains: u64,
 }
@@ -49,6 +51,13 @@ pub(super) struct Wait {
 /// thousands who do not fit.
 type VenueQueue = BTreeMap<Arc<Wish>, BTreeSet<u32>>;
 
+/// How often a showing has run short of free seats for a party. After that, the party has not passed up its seats.
+#[derive(Debug, Default)]
+struct Shortages {
+    count: u32,
+    is_short: bool,
+}
+
 #[derive(Debug, Default)]
 pub(super) struct VenueWaits {
     /// By ticket index.
@@ -59,6 +68,8 @@ pub(super) struct VenueWaits {
     open_calls: BTreeMap<(u32, u32), u32>,
     /// How many called visitors are inside the seat window.
     pub(super) entered_count: usize,
+    /// By showing index, for each party that has passed the showing up.
+    shortages: BTreeMap<u32, BTreeMap<Party, Shortages>>,
     /// The showing indexes by venue key. It is cleared when a showing changes, and rebuilt when it is needed.
     showings_by_venue: HashMap<String, Vec<u32>>,
 }
@@ -97,9 +108,17 @@ impl VenueWaits {
         let groups = self.queues.get(venue_key).into_iter().flatten();
         groups
             .filter(move |(wish, _)| {
-                wish.declined_gains < nth_gain && wish.passed_up.binary_search(&showing).is_err()
+                let is_unchanged = |then: &u32| self.shortages[&showing][&wish.party].count == *then;
+                wish.declined_gains < nth_gain && !wish.passed_up.get(&showing).is_some_and(is_unchanged)
             })
             .map(|(wish, numbers)| (wish.party, numbers))
+    }
+
+    /// Returns the count of shortages so far.
+    fn pass_up(&mut self, showing: u32, party: Party) -> u32 {
+        let shortages = self.shortages.entry(showing).or_default().entry(party).or_default();
+        shortages.is_short = false;
+        shortages.count
     }
 
     pub(super) fn forget_venues_of_showings(&mut self) {
@@ -209,16 +228,30 @@ impl SaleState {
         };
 
         self.end_wait(index, CallOutcome::Changed);
+        let passed_up =
+            showings.into_iter().map(|showing| (showing, self.waits.pass_up(showing, party))).collect();
         let wait = Wait {
             number: self.tickets.list[index].number,
             venue: event.venue.clone(),
             venue_key,
-            wish: Arc::new(Wish { party, passed_up: showings, declined_gains }),
+            wish: Arc::new(Wish { party, passed_up, declined_gains }),
             change_count,
             call: None,
         };
         self.start_waiting(check, index, wait);
         Some(())
+    }
+
+    /// After an event, counts the shortages that began with it in the showings with these indexes.
+    pub(super) fn count_shortages(&mut self, showings: impl RangeBounds<u32>, at: Timestamp) {
+        for (showing, parties) in self.waits.shortages.range_mut(showings) {
+            let room = self.seats.showing(*showing).room(&self.policy, at);
+            for (party, shortages) in parties {
+                if !shortages.is_short && !room.fits(Promises::default().plus(*party)) {
+                    *shortages = Shortages { count: shortages.count + 1, is_short: true };
+                }
+            }
+        }
     }
 
     fn require_may_wait(&self, check: &mut EventCheck<'_>, index: u32, party: Party) {

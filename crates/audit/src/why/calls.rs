@@ -110,6 +110,7 @@ impl LocalizedExplainer<'_> {
 
         join_sentences([
             Some(self.explain_seats_freed(venue, from, until)),
+            numbers.is_empty().then(|| say!(self.language, "why-calls-none")),
             (lower > 0).then(|| say!(self.language, "why-calls-lower", calls = lower)),
             (higher > 0).then(|| say!(self.language, "why-calls-higher", calls = higher)),
         ])

@@ -160,6 +160,21 @@ fn a_wait_for_an_unknown_venue_is_a_plain_decline_after_which_the_visitor_may_st
 }
 
 #[test]
+fn a_renamed_venue_can_be_waited_for_under_either_name() {
+    let mut sale = sale();
+    let facts = serde_json::from_value(json!({"names": [{"venue": "Gangnam", "name": "Star"}]})).unwrap();
+    sale.execute_anew(Command::StateHallFacts { facts });
+    sale.execute(wait(ANN, 1));
+    sale.execute(wait_at("Star", BEN, 1));
+
+    let waits_for = sale.opening.waits_for(&BEN).unwrap();
+    assert_eq!(
+        (&*waits_for.venue, waits_for.venue_name.as_deref(), waits_for.ahead),
+        ("Gangnam", Some("Star"), 1)
+    );
+}
+
+#[test]
 fn a_visitor_cannot_wait_before_their_turn_or_after_holding_seats() {
     let mut sale = sale();
     let newcomer = visitor_ticket(5);

@@ -16,6 +16,8 @@ use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::inventory::{ChangedShowing, SeatChanges};
 use crate::{ApplyError, Decision, MAX_MEMBERS, Opening, Refusal};
 
+const SET_ASIDE: Refusal = Refusal::VisitorsFirst { reason: "set-aside" };
+
 impl Opening {
     /// The visitor's number and open call.
     pub(super) fn call_of(&self, ticket: &Ticket) -> Option<(u32, Call)> {
@@ -64,8 +66,18 @@ impl Opening {
         self.due_calls(at, now).fold(open, |demand, (_, party)| demand.with(party))
     }
 
-    /// Refuses if other visitors' calls would lack seats once `ticket` has given up `freed` and held `taken`. The box
-    /// office is exempt.
+    /// The seats that `ticket` must leave for other visitors' calls, if any. The box office is exempt.
+    fn demand_of_others(&self, now: Timestamp, ticket: &Ticket, at: ShowingIndex) -> Option<SeatDemand> {
+        let demand = self.demand_of_calls(at, now);
+        if demand.seats() == 0 || *ticket == Ticket::HOUSE || self.lifecycle.is_closed() {
+            return None;
+        }
+
+        let own = self.call_of(ticket).filter(|(_, call)| call.showing == at);
+        Some(own.map_or(demand, |(_, call)| demand.without(call.party))).filter(|others| others.seats() > 0)
+    }
+
+    /// Refuses if other visitors' calls would lack seats once `ticket` has given up `freed` and held `taken`.
     pub(crate) fn check_keeps_set_aside(
         &self,
         now: Timestamp,
@@ -74,18 +86,39 @@ impl Opening {
         freed: &[SeatIndex],
         taken: &[SeatIndex],
     ) -> Result<(), Refusal> {
-        let demand = self.demand_of_calls(at, now);
-        if demand.seats() == 0 || *ticket == Ticket::HOUSE || self.lifecycle.is_closed() {
-            return Ok(());
+        match self.demand_of_others(now, ticket, at) {
+            Some(demand)
+                if !self.inventory.supply_after(at, freed, taken, now, &self.policy).covers(demand) =>
+            {
+                Err(SET_ASIDE)
+            }
+            _ => Ok(()),
         }
+    }
 
-        let own = self.call_of(ticket).filter(|(_, call)| call.showing == at);
-        let of_others = own.map_or(demand, |(_, call)| demand.without(call.party));
-        if self.inventory.supply_after(at, freed, taken, now, &self.policy).covers(of_others) {
-            Ok(())
-        } else {
-            Err(Refusal::VisitorsFirst { reason: "set-aside" })
-        }
+    /// Replaces a `refusal` that would suggest other seats, if those are set aside too. `own` are the seats of the hold
+    /// that is to be swapped.
+    pub(crate) fn without_set_aside_suggestion(
+        &self,
+        refusal: Refusal,
+        now: Timestamp,
+        ticket: &Ticket,
+        own: &[SeatIndex],
+        party: Party,
+    ) -> Refusal {
+        let (Refusal::SeatsTaken { showing, .. }
+        | Refusal::PlaceRule { showing, .. }
+        | Refusal::NoSuchChoice { showing, .. }) = &refusal
+        else {
+            return refusal;
+        };
+        let is_set_aside = |at| {
+            self.demand_of_others(now, ticket, at).is_some_and(|demand| {
+                let supply = self.inventory.supply_after(at, own, &[], now, &self.policy);
+                supply.covers(SeatDemand::default().with(party)) && !supply.covers(demand.with(party))
+            })
+        };
+        if self.inventory.find(showing).is_some_and(is_set_aside) { SET_ASIDE } else { refusal }
     }
 
     pub(crate) fn next_calling_showing(&self, now: Timestamp) -> Option<ShowingIndex> {
@@ -226,6 +259,7 @@ impl Opening {
         }
         let now = event.at();
         let is_paused = self.state() == OpeningState::Paused;
+        self.end_passed_up_offers(event, changes);
 
         for &ChangedShowing { at, freed, taken } in &changes.changed {
             // Seats that are about to be withheld count from their release.

@@ -215,7 +215,7 @@ impl Sale {
         }
     }
 
-    /// The command with which `party` waits for a venue, if it does. A called party declines by repeating it.
+    /// The command with which `party` waits for a venue, if it does. A called party that is inside declines by repeating it.
     fn wait_for_venue(&mut self, party: &Party) -> Option<Command> {
         let is_called = self.simulation.opening.open_call(&party.ticket).is_some();
         if !self.has_venues || !is_called && self.random.random_bool(0.3) {

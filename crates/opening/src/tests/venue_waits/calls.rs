@@ -44,6 +44,26 @@ fn a_visitor_is_not_called_for_a_showing_that_had_room_but_for_one_that_is_added
 }
 
 #[test]
+fn a_showing_that_was_passed_up_calls_again_once_it_has_had_too_few_seats() {
+    let mut sale = sale();
+    sale.free(&["A1", "A2", "A3"]);
+    sale.execute(wait(ANN, 1));
+    sale.execute(wait(BEN, 2));
+
+    sale.calls_after(block(&["A1", "A2"]));
+    assert_eq!(sale.free(&["B1", "B2", "B3"]), [BEN]);
+    assert_eq!(sale.opening.open_call(&ANN), None, "the showing has always had a seat for her");
+}
+
+#[test]
+fn a_retry_of_the_wait_does_not_decline_the_call() {
+    let mut sale = sale_where_wait(&[(ANN, 1)]);
+    sale.free(&["A1"]);
+
+    sale.when(wait(ANN, 1)).then_repeated();
+}
+
+#[test]
 fn seats_that_are_set_aside_when_a_wait_begins_do_not_count_as_passed_up() {
     let mut sale = sale_where_wait(&[(ANN, 2)]);
     sale.free(&["A1", "A2"]);

@@ -34,6 +34,14 @@ fn another_visitor_or_a_kiosk_may_take_only_the_seats_beyond_the_promise() {
 }
 
 #[test]
+fn a_refusal_does_not_suggest_seats_that_are_set_aside() {
+    let sale = ann_called_for_two_of_three();
+    sale.when(hold(1, BEN, &["B1", "B2"])).then_refused(SET_ASIDE);
+
+    assert!(matches!(sale.when(hold(1, BEN, &["B1"])).decision, Err(Refusal::SeatsTaken { .. })));
+}
+
+#[test]
 fn no_hold_slips_in_between_the_freeing_of_a_seat_and_the_call() {
     let mut sale = sale_where_wait(&[(ANN, 1)]);
     sale.execute(Command::Enter { ticket: BEN });

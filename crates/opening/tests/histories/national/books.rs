@@ -138,6 +138,10 @@ impl Books {
             let seats = self.showings.get_mut(showing).unwrap();
             if state != SeatState::Free {
                 seats.free.retain(|seat| !ids.contains(seat));
+                let waits = self.waits.get_mut(&seats.venue).into_iter().flat_map(BTreeMap::values_mut);
+                for wait in waits.filter(|wait| wait.seats > seats.free.len()) {
+                    wait.passed_up.remove(showing);
+                }
                 continue;
             }
             seats.free.extend(ids.iter().cloned());
