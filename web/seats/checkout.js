@@ -106,7 +106,7 @@ export class Checkout {
     this.holds.forgetLost();
     this.page.onHeld(holdRecord);
     const { names, kindNotes } = new Purchase(this.page, holdRecord, this.page.auditorium);
-    this.page.say([this.page.words.heldNow(names), ...kindNotes].join(" "));
+    this.page.say([this.page.words.heldNow(names), ...kindNotes].join(" "), holdRecord);
   }
 
   changeType(holdRecord, seat, type) {

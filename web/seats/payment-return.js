@@ -1,6 +1,7 @@
 // @ts-check
 // What the way in which a visitor came back from the shop says about their payment.
 
+import { purchaseMessages } from "./purchase-messages.js";
 import { takePaymentResult } from "../shared/onward.js";
 
 export class PaymentReturn {
@@ -24,16 +25,16 @@ export class PaymentReturn {
 
   /**
    * Takes the shop's result from the address, and returns the notice of a failure.
-   * @param {any} words @param {import("./holds.js").Holds} holds
-   * @returns {((words: any) => string) | null}
+   * @param {import("./holds.js").Holds} holds
+   * @returns {((messages: any) => string) | null}
    */
-  take({ payFailed }, holds) {
+  take(holds) {
     const result = takePaymentResult() ?? "";
-    this.#hasFailed = Object.keys(payFailed).includes(result);
+    this.#hasFailed = Object.keys(purchaseMessages.en.payFailed).includes(result);
     if (!this.#hasFailed) return null;
     holds.forgetPayments();
     // Payment apps often return in another browser, which does not have the hold.
     const isHeldHere = holds.all.some(({ isBooked }) => !isBooked);
-    return (words) => (isHeldHere ? words.payFailed[result] : words.payElsewhere);
+    return (messages) => (isHeldHere ? messages.payFailed[result] : messages.payElsewhere);
   }
 }

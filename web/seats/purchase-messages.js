@@ -63,6 +63,26 @@ const en = {
   sent: "The link to this ticket is copied. Whoever has it can come in.",
   copyLink: "Copy the link to this ticket. Whoever has it can come in.",
   bestNone: "There are not so many free seats side by side.",
+  /** @param {string} seats */
+  orphan: (seats) => `Your choice leaves a single empty seat, where nobody can sit with others: ${seats}.`,
+  /** @param {string} seats */
+  taken: (seats) => `Someone was faster: ${seats}. Nothing of this choice is held for you.`,
+  rules: {
+    /** @param {string} seats */
+    no_single_seat: (seats) => `These seats cannot be held, because a single empty seat would be left: ${seats}.`,
+    /** @param {string} seats */
+    wheelchair_kept: (seats) => `These places are kept for people who come in a wheelchair: ${seats}.`,
+    /** @param {string} seats */
+    companion_with_wheelchair: (seats) => `These seats go together with the wheelchair space beside them: ${seats}.`,
+  },
+  noAlternative: "There are not as many free seats side by side. Please choose others.",
+  payElsewhere:
+    "The payment was not completed. To try again, go back to the browser or app where you chose your seats.",
+  payFailed: {
+    cancelled: "You came back without paying. Your seats are held as long as there is time.",
+    declined: "The payment was declined. Your seats are held as long as there is time: try again, or pay another way.",
+    failed: "The payment did not work. Your seats are held as long as there is time.",
+  },
 };
 
 /** @type {typeof en} */
@@ -118,6 +138,20 @@ const ko = {
   sent: "티켓 링크를 복사했습니다. 링크가 있는 사람은 누구나 입장할 수 있습니다.",
   copyLink: "티켓 링크를 복사해 주세요. 링크가 있는 사람은 누구나 입장할 수 있습니다.",
   bestNone: "나란히 비어 있는 좌석이 부족합니다.",
+  orphan: (seats) => `이대로 선택하면 한 자리가 홀로 남습니다: ${seats}`,
+  taken: (seats) => `방금 다른 분이 먼저 선택한 좌석: ${seats}. 이번에 선택한 좌석은 선점하지 못했습니다.`,
+  rules: {
+    no_single_seat: (seats) => `한 자리가 홀로 남기 때문에 선택할 수 없습니다: ${seats}`,
+    wheelchair_kept: (seats) => `휠체어를 이용하는 분을 위한 좌석입니다: ${seats}`,
+    companion_with_wheelchair: (seats) => `옆의 휠체어석과 함께 선택해야 하는 좌석입니다: ${seats}`,
+  },
+  noAlternative: "나란히 비어 있는 좌석이 부족합니다. 다른 좌석을 선택해 주세요.",
+  payElsewhere: "결제가 완료되지 않았습니다. 좌석을 선택한 브라우저나 앱에서 다시 시도해 주세요.",
+  payFailed: {
+    cancelled: "결제하지 않고 돌아오셨습니다. 남은 시간 동안 좌석이 유지됩니다.",
+    declined: "결제가 승인되지 않았습니다. 남은 시간 동안 좌석이 유지되니 다시 시도하거나 다른 방법으로 결제해 주세요.",
+    failed: "결제하지 못했습니다. 남은 시간 동안 좌석이 유지됩니다.",
+  },
 };
 
 /** @type {typeof en} */
@@ -175,6 +209,21 @@ const ja = {
   sent: "チケットのリンクをコピーしました。リンクを持っている人は誰でも入場できます。",
   copyLink: "チケットのリンクをコピーしてください。リンクを持っている人は誰でも入場できます。",
   bestNone: "並びで空いている座席が足りません。",
+  orphan: (seats) => `このままだと一席だけ空きが残ります：${seats}`,
+  taken: (seats) => `ほかの方が先に選びました：${seats}。今回の座席は確保されていません。`,
+  rules: {
+    no_single_seat: (seats) => `一席だけ空きが残るため、確保できません：${seats}`,
+    wheelchair_kept: (seats) => `車椅子をご利用の方のための座席です：${seats}`,
+    companion_with_wheelchair: (seats) => `隣の車椅子席と一緒に選ぶ座席です：${seats}`,
+  },
+  noAlternative: "並びで空いている座席が足りません。ほかの座席をお選びください。",
+  payElsewhere: "お支払いは完了していません。座席を選んだブラウザーかアプリでやり直してください。",
+  payFailed: {
+    cancelled: "お支払いをせずに戻りました。時間内は座席を確保しています。",
+    declined:
+      "お支払いが承認されませんでした。時間内は座席を確保しています。もう一度試すか、別の方法でお支払いください。",
+    failed: "お支払いができませんでした。時間内は座席を確保しています。",
+  },
 };
 
 /** @type {typeof en} */
@@ -229,6 +278,20 @@ const zh = {
   sent: "门票链接已复制。持有链接的人都可以入场。",
   copyLink: "请复制门票链接。持有链接的人都可以入场。",
   bestNone: "没有足够的连座。",
+  orphan: (seats) => `这样会剩下一个单独的空位：${seats}`,
+  taken: (seats) => `已被他人抢先选走：${seats}。本次所选座位均未锁定。`,
+  rules: {
+    no_single_seat: (seats) => `会剩下一个单独的空位，因此无法锁定：${seats}`,
+    wheelchair_kept: (seats) => `这些座位留给轮椅使用者：${seats}`,
+    companion_with_wheelchair: (seats) => `这些座位须与旁边的轮椅席一起选择：${seats}`,
+  },
+  noAlternative: "没有足够的连座，请选择其他座位。",
+  payElsewhere: "付款未完成。请回到选座时使用的浏览器或应用重试。",
+  payFailed: {
+    cancelled: "您未付款就返回了。时间结束前座位会为您保留。",
+    declined: "付款被拒绝。时间结束前座位会为您保留：请重试或换一种方式付款。",
+    failed: "付款未成功。时间结束前座位会为您保留。",
+  },
 };
 
 /** @type {typeof en} */
@@ -289,6 +352,21 @@ const de = {
   sent: "Der Link zu diesem Ticket ist kopiert. Wer ihn hat, kommt hinein.",
   copyLink: "Kopieren Sie den Link zu diesem Ticket. Wer ihn hat, kommt hinein.",
   bestNone: "So viele freie Plätze nebeneinander gibt es nicht.",
+  orphan: (seats) => `Ihre Wahl lässt einen einzelnen leeren Platz übrig: ${seats}.`,
+  taken: (seats) => `Jemand war schneller: ${seats}. Von dieser Wahl ist nichts für Sie gesichert.`,
+  rules: {
+    no_single_seat: (seats) => `Diese Plätze gehen nicht, weil ein einzelner leerer Platz übrig bliebe: ${seats}.`,
+    wheelchair_kept: (seats) => `Diese Plätze sind für Menschen im Rollstuhl: ${seats}.`,
+    companion_with_wheelchair: (seats) => `Diese Plätze gehören zum Rollstuhlplatz daneben: ${seats}.`,
+  },
+  noAlternative: "So viele freie Plätze nebeneinander gibt es nicht. Bitte wählen Sie andere.",
+  payElsewhere: "Nicht bezahlt. Versuchen Sie es erneut in dem Browser, in dem Sie die Plätze gewählt haben.",
+  payFailed: {
+    cancelled: "Sie kamen ohne Zahlung zurück. Ihre Plätze bleiben gesichert, solange Zeit ist.",
+    declined:
+      "Die Zahlung wurde abgelehnt. Ihre Plätze bleiben gesichert, solange Zeit ist: Versuchen Sie es noch einmal oder anders.",
+    failed: "Die Zahlung hat nicht geklappt. Ihre Plätze bleiben gesichert, solange Zeit ist.",
+  },
 };
 
 /** @type {typeof en} */
@@ -349,6 +427,21 @@ const es = {
   sent: "El enlace a esta entrada está copiado. Quien lo tenga puede entrar.",
   copyLink: "Copia el enlace a esta entrada. Quien lo tenga puede entrar.",
   bestNone: "No hay tantos asientos libres juntos.",
+  orphan: (seats) => `Tu elección deja un asiento vacío suelto: ${seats}.`,
+  taken: (seats) => `Alguien fue más rápido: ${seats}. No tienes nada reservado de esta elección.`,
+  rules: {
+    no_single_seat: (seats) => `Estos asientos no se pueden reservar, porque quedaría uno vacío suelto: ${seats}.`,
+    wheelchair_kept: (seats) => `Estas plazas son para quien viene en silla de ruedas: ${seats}.`,
+    companion_with_wheelchair: (seats) => `Estos asientos van con la plaza para silla de ruedas de al lado: ${seats}.`,
+  },
+  noAlternative: "No hay tantos asientos libres juntos. Elige otros.",
+  payElsewhere: "El pago no se completó. Reinténtalo en el navegador o la app donde elegiste los asientos.",
+  payFailed: {
+    cancelled: "Has vuelto sin pagar. Tus asientos siguen reservados mientras quede tiempo.",
+    declined:
+      "El pago fue rechazado. Tus asientos siguen reservados mientras quede tiempo: inténtalo otra vez o paga de otra forma.",
+    failed: "El pago no funcionó. Tus asientos siguen reservados mientras quede tiempo.",
+  },
 };
 
 /** @type {Record<string, typeof en>} */

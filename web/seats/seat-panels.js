@@ -3,6 +3,7 @@
 
 import { button, element, fill, say } from "./element.js";
 import { cost, typeMenu } from "./purchase.js";
+import { purchaseMessages } from "./purchase-messages.js";
 import { sample } from "./seat-figure.js";
 import { categoryName, seatList } from "./seat-names.js";
 
@@ -39,7 +40,7 @@ export function choice({ words, tag, hall, chosen, fareOf, orphans, instead, mos
   const warned = orphans.length > 0;
   $("orphan").hidden = !warned;
   fill($("orphan"), [tag, orphans.map(({ id }) => id), instead?.map(({ id }) => id)], () => (warned ? [
-    element("p", { textContent: words.orphan(seatList(tag, orphans)) }),
+    element("p", { textContent: purchaseMessages[tag].orphan(seatList(tag, orphans)) }),
     instead && button("instead", words.instead(seatList(tag, instead)), () => take(instead)),
   ].filter(Boolean) : []));
   const send = $("hold");
@@ -63,12 +64,13 @@ export function bestOnly(most) {
  * could be had instead. */
 export function clash({ words, tag, clash: { rule = null, seats = [], instead = null, isAsking = false }, lacksSpace, take }) {
   const shown = seats.length > 0;
-  const why = words.rules[rule] ?? words.taken;
+  const { rules, taken, noAlternative } = purchaseMessages[tag];
+  const why = rules[rule] ?? taken;
   $("conflict").hidden = !shown;
   fill($("conflict"), [tag, rule, isAsking, lacksSpace, seats.map(({ id }) => id), instead?.map(({ id }) => id)], () => (shown ? [
     element("p", { textContent: why(seatList(tag, seats)) }),
     instead
       ? button("alternative", words.instead(seatList(tag, instead)), () => take(instead), { class: "main" })
-      : element("p", { textContent: isAsking ? "" : (lacksSpace && words.noSpace) || words.noAlternative }),
+      : element("p", { textContent: isAsking ? "" : (lacksSpace && words.noSpace) || noAlternative }),
   ] : []));
 }

@@ -59,6 +59,7 @@ export class SeatWindow {
   /** The `SavedTickets`, once they are loaded. */
   #saved = null;
   #loadsSaved = false;
+  #announcedHold = null;
 
   /** `onChange` hears that the page shows something else; `sure` asks before what cannot be taken back. */
   constructor({ visit, auditorium, programme, wheelchair, onTrouble, onChange, sure, linkedShowing }) {
@@ -221,6 +222,9 @@ export class SeatWindow {
     this.#holds.noteCancelledShowings(auditorium);
     const context = { words, tag, status, now: this.session.now(), auditorium, checkout, changesOf: this.#news.changesOf, lastPlaces: (record) => this.changes.lastPlaces(record), isPast: this.wallet.isPast, keepingControls: this.#saved?.keepingControls };
     const holds = this.#activeHolds;
+    const announced = this.#announcedHold;
+    // Offline, only the clock tells of a hold's end.
+    if (announced && (!holds.includes(announced) || Date.parse(announced.expiresAt) <= context.now)) this.say("");
     const current = ["map", "programme"].includes(this.view.name) ? undefined : this.#currentHold;
     if (current && !this.isAsking) this.#shownHold = current.hold;
     const tickets = showTickets(context, this.#holds.booked, this.wallet);
@@ -349,7 +353,12 @@ export class SeatWindow {
     return types.length > 0 ? { ticket_types: Object.fromEntries(types) } : {};
   }
 
-  say(text) { $("seat-live").textContent = text; }
+  /** With `holdRecord`, the text stays only for as long as that hold lasts. */
+  say(text, holdRecord = null) {
+    $("seat-live").textContent = text;
+    this.#announcedHold = holdRecord;
+  }
+
   notice(textIn) {
     if (textIn !== this.#notice) this.#isBestRefused = false;
     this.#notice = textIn;
@@ -360,7 +369,8 @@ export class SeatWindow {
 
   async #begin() {
     this.#begun = true;
-    this.notice(this.#payment.take(this.words, this.#holds));
+    const failure = this.#payment.take(this.#holds);
+    this.notice(failure && (() => failure(purchaseMessages[this.tag])));
     await this.checkout.findAll();
     await Promise.all(this.#holds.all.map((kept) => this.checkout.look(kept)));
     this.checkout.hideOwnLink();
@@ -371,7 +381,8 @@ export class SeatWindow {
       if (linked) this.#holds.resume(linked);
       this.update();
       // A screen reader has only been told to choose seats so far.
-      if (!this.#news.announced) this.say(this.words.heldNow(new Purchase(this, this.#currentHold ?? this.#holds.live.at(-1), this.auditorium).names));
+      const held = this.#currentHold ?? this.#holds.live.at(-1);
+      if (!this.#news.announced) this.say(this.words.heldNow(new Purchase(this, held, this.auditorium).names), held);
     }
     for (const kept of [...this.#holds.live, ...this.#holds.booked]) this.checkout.loadHall(kept.showing);
   }

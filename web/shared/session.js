@@ -138,6 +138,8 @@ export class Session {
   guest;
   /** The last response of `details`, with its queue ticket. @type {any} */
   latestDetails;
+  /** Called with each command that gives something up, as it starts. @type {((response: Promise<any>) => void) | undefined} */
+  onDelete;
 
   #stopped = new AbortController();
   /** Whether a response has shown its `Date`. Another origin sees it only if CORS exposes it. */
@@ -309,7 +311,13 @@ export class Session {
    * again never has a second effect. `onTrouble` hears of each failure.
    * @param {string} method @param {string} url
    * @param {{mine?: boolean, secret?: string, body?: object, onTrouble?: (problem: Problem) => void, isRead?: boolean}} [options] */
-  async send(method, url, { mine = true, secret, body, onTrouble = () => {}, isRead = false } = {}) {
+  send(method, url, options) {
+    const response = this.#sendUntilDefinite(method, url, options);
+    if (method === "DELETE") this.onDelete?.(response);
+    return response;
+  }
+
+  async #sendUntilDefinite(method, url, { mine = true, secret, body, onTrouble = () => {}, isRead = false } = {}) {
     // Other methods name what they create, or are idempotent by themselves.
     const key = method === "PATCH" ? uuid() : undefined;
     const deadline = Date.now() + Math.min(this.retryForMs, isRead ? RETRY_READS_FOR_MS : Infinity);

@@ -1,7 +1,10 @@
 // @ts-check
-// The dialog that asks before something that cannot be taken back. It is not a part, because it must open offline.
+// The dialogs before and during something that cannot be taken back. They are not a part, because they must open offline.
 
-import { say as setText } from "../seats/element.js";
+import { element, say as setText } from "../seats/element.js";
+
+/** A usual response arrives sooner, so the dialog does not flash. */
+const PENDING_AFTER_MS = 700;
 
 const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
@@ -37,4 +40,26 @@ export function showConfirmation(texts) {
       resolve(dialog.returnValue === "leave");
     };
   });
+}
+
+/**
+ * Blocks the page until a command that gives something up has its response. It is retried without limit, and would
+ * otherwise undo whatever the visitor does in the meantime. It cannot be withdrawn, because it may have arrived.
+ * @param {Promise<unknown>} response @param {string} text
+ */
+export function showPending(response, text) {
+  const dialog = element("dialog", { class: "pending", role: "alertdialog", "aria-label": text }, text);
+  // Escape and Android's Back button close any dialog.
+  dialog.onclose = () => dialog.isConnected && dialog.showModal();
+  const timer = setTimeout(() => {
+    document.body.prepend(dialog);
+    dialog.showModal();
+  }, PENDING_AFTER_MS);
+
+  const close = () => {
+    clearTimeout(timer);
+    dialog.close();
+    dialog.remove();
+  };
+  response.then(close, close);
 }

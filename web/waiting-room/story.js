@@ -185,6 +185,11 @@ export class HistoryDialog {
         }),
       );
       end.textContent = closingText ?? "";
+      // The newest entries explain the current state, and a phone has room for only a few.
+      list.scrollTop = list.scrollHeight;
+      // Phones hide the scroll bar, so a shadow shows that earlier entries are above.
+      list.onscroll = () =>
+        (list.style.boxShadow = list.scrollTop > 0 ? "inset 0 0.75rem 0.5rem -0.5rem var(--soft)" : "");
     } catch {
       end.textContent = words.unavailable;
     }

@@ -2,7 +2,7 @@
 // visitor does.
 
 import { Attention } from "./attention.js";
-import { showConfirmation } from "./confirmation.js";
+import { showConfirmation, showPending } from "./confirmation.js";
 import { DeadlineNotice } from "./deadline-notice.js";
 import { DirectEntry } from "./direct-entry.js";
 import { guardAgainstDoubleTaps } from "./double-tap.js";
@@ -315,9 +315,9 @@ const acts = {
 };
 
 /** Asks before something that cannot be taken back. */
-function sure(title, text, stay, go = words.go) {
-  return showConfirmation({ title, text, stay, go });
-}
+const sure = (title, text, stay, go = words.go) => showConfirmation({ title, text, stay, go });
+
+session.onDelete = (response) => showPending(response, words.pending);
 
 async function leave() {
   if (!await sure(words.leaveSure, words.leaveText, words.stay)) return;

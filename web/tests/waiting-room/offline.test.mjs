@@ -1,8 +1,9 @@
-// Tests whom the page blames when a heartbeat is the first request to get no response.
+// Tests whom the page blames when a heartbeat is the first request to get no response, and what a visitor can do offline.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { DESKTOP, Service, done, launch, open, scene, visitor } from "../service.mjs";
+import { joinAndEnter, waitForState, waitForText } from "../support/index.mjs";
 
 let service;
 let browser;
@@ -42,4 +43,38 @@ test("a visitor who is online and whose heartbeat gets no response is told of an
     await page.evaluate(() => dispatchEvent(new Event("online")));
   });
   assert.match(notice, /^The service is interrupted/);
+});
+
+test("a leave that cannot be sent blocks the page until it arrives, and an overdue hold is not announced", async () => {
+  const opening = await service.schedule({ opensInS: 0 });
+  await waitForState(service, opening, "", "open");
+  const context = await visitor(browser, DESKTOP);
+  const page = await open(context, `${service.base}/openings/${opening}`);
+  await joinAndEnter(page);
+  await page.click("#map [data-seat=G7][data-state=free]");
+  await page.click("#hold");
+  await waitForText(page, "#seat-live", "held for you");
+  await page.click("[data-does=turnOver]");
+
+  await context.setOffline(true);
+  await page.click("[data-does=leaveWindow]");
+  await page.click("#confirm-go");
+  await waitForText(page, "dialog:modal", "not confirmed yet");
+  assert.equal(await page.isVisible("#trouble"), false);
+  await page.keyboard.press("Escape");
+  await waitForText(page, "dialog:modal", "not confirmed yet");
+
+  await page.clock.setSystemTime(Date.now() + 3_600_000);
+  await page.waitForSelector("#seat-live:empty", { state: "attached" });
+
+  await context.setOffline(false);
+  await page.waitForSelector("dialog:modal", { state: "detached" });
+  await waitForText(page, "#headline", "You have left");
+
+  // The history opens at its newest entry.
+  await page.setViewportSize({ width: 360, height: 500 });
+  await page.click("#why");
+  await page.waitForSelector("#story li");
+  assert.ok((await page.$eval("#story ol", (list) => list.scrollTop)) > 0);
+  await done(context);
 });
