@@ -126,7 +126,12 @@ export function venueShares(shell) {
     redraw(
       venueArea,
       open && [
-        html("h3", {}, title, shell.may("manage") && html("small", {}, ` ${messages.venueHint}`)),
+        html(
+          "h3",
+          {},
+          title,
+          shell.may("manage") && shell.status.state !== "closed" && html("small", {}, ` ${messages.venueHint}`),
+        ),
         venueTable(shell, open.venues, title),
       ],
     );

@@ -9,15 +9,19 @@ import { venueUrls } from "./venue-link.js";
 import { VenueSalesFeed, lacksWaitingFans } from "./venue-sales-feed.js";
 
 /** @import { Schemas, Shell } from "../shell/shell.js" */
+/** @import { Sales, VenueSales } from "./venue-sales-feed.js" */
 
 /** An instance of 0.9.0 sends no `seats_wanted`, and its fans wait for one seat each.
  * @param {Schemas["VenueSales"]} sales */
 const seatsWanted = (sales) => sales.seats_wanted ?? sales.asked_to_wait ?? 0;
 
-/** @param {Shell} shell @param {Schemas["VenueSales"][]} venues */
+/** A closed opening calls nobody. @param {Shell} shell */
+const isClosed = (shell) => shell.status.state === "closed";
+
+/** @param {Shell} shell @param {VenueSales[]} venues */
 function waitingTable(shell, venues) {
   const urlOf = venueUrls(shell);
-  const mayAdd = shell.may("manage");
+  const mayAdd = shell.may("manage") && !isClosed(shell);
   const addLink = (/** @type {Schemas["VenueSales"]} */ sales) =>
     html(
       "a",
@@ -33,6 +37,7 @@ function waitingTable(shell, venues) {
       "td",
       { class: "n" },
       sales.ended ? messages.over : sales.sold_out ? messages.soldOut : number(sales.seats_left),
+      sales.set_aside > 0 && html("small", {}, ` ${messages.setAside(number(sales.set_aside))}`),
     ),
     ...(mayAdd ? [html("td", {}, addLink(sales))] : []),
   ]);
@@ -48,7 +53,7 @@ function waitingTable(shell, venues) {
 
 /** The venues where the most seats are wanted come first. A device at a venue lists only that one. There is no
  * content while nobody waits.
- * @param {Shell} shell @param {Schemas["VenueSalesDocument"] | null} sales */
+ * @param {Shell} shell @param {Sales | null} sales */
 export function waitingFans(shell, sales) {
   if (lacksWaitingFans(sales)) return html("p", { class: "soft" }, messages.waitingUnavailable);
 
@@ -60,7 +65,12 @@ export function waitingFans(shell, sales) {
 
   venues.sort((a, b) => seatsWanted(b) - seatsWanted(a));
   return [
-    html("h3", {}, messages.waitingTitle, html("small", {}, ` ${messages.waitingHint}`)),
+    html(
+      "h3",
+      {},
+      messages.waitingTitle,
+      html("small", {}, ` ${isClosed(shell) ? messages.waitingOverHint : messages.waitingHint}`),
+    ),
     venues.length > 0 && waitingTable(shell, venues),
     others > 0 && html("p", { class: "soft" }, messages.othersWaiting(number(others))),
   ];

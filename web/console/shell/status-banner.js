@@ -31,7 +31,10 @@ function progressText(shell) {
     case "drawing":
       return messages.drawing;
     case "draining":
-      return messages.draining(waiting);
+      // Those who are away keep their places, and a fan who waits for a venue counts as away.
+      return status.away > 0
+        ? messages.drainingWithAway(waiting, formatPeople(status.away))
+        : messages.draining(waiting);
     case "closed":
       if (!hasSeats) return messages.waitingRoomClosed;
       return messages.saleOver(sold);

@@ -62,6 +62,18 @@ test("among many venues, those where most seats are wanted come first, and lead 
   await page.waitForSelector("#add-showing [name=hall]");
   assert.equal(await page.inputValue("[name=at]"), "Riverside");
   assert.equal(new URL(page.url()).searchParams.has("add"), false);
+
+  const { showing, ...details } = showingAt("extra", "Riverside", 72);
+  await service.operate("PUT", `${opening}/showings/${showing}`, details);
+  await page.goBack();
+  // Of four free seats, one is for the fan who came alone. The party of four does not fit.
+  await waitForText(page, "#waiting-fans tr:has-text('Riverside')", "3 (1 set aside)");
+
+  await service.operate("POST", `${opening}/drain`);
+  await waitForText(page, "body", /stays open for \d people away or waiting for a venue/);
+  await service.operate("POST", `${opening}/close`);
+  await waitForText(page, "#waiting-fans", "were still waiting when the sale ended");
+  assert.equal(await page.locator("#waiting-fans a").count(), 0);
   await closeContexts(context);
 });
 

@@ -106,6 +106,9 @@ export const en = {
 
   waitingTitle: "Fans who asked to wait",
   waitingHint: "They are called in order when their venue has seats for them.",
+  waitingOverHint: "They were still waiting when the sale ended.",
+  /** @param {string} count */
+  setAside: (count) => `(${count} set aside)`,
   askedToWait: "Fans",
   seatsWanted: "Seats wanted",
   addShowing: "Add a showing",

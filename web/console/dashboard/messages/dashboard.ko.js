@@ -91,6 +91,8 @@ export const ko = {
 
   waitingTitle: "극장별 대기 신청",
   waitingHint: "극장에 좌석이 나오면 순번대로 호출됩니다.",
+  waitingOverHint: "판매가 끝날 때까지 대기 중이던 인원입니다.",
+  setAside: (count) => `(호출용 ${count}석 별도)`,
   askedToWait: "신청자",
   seatsWanted: "희망 좌석",
   addShowing: "회차 추가",

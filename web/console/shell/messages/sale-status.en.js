@@ -78,6 +78,9 @@ export const en = {
   drawing: "The order is being drawn.",
   /** @param {string} people */
   draining: (people) => `The queue is closed, with ${people} still in it.`,
+  /** @param {string} present @param {string} away */
+  drainingWithAway: (present, away) =>
+    `The queue is closed, with ${present} present. The sale also stays open for ${away} away or waiting for a venue.`,
   waitingRoomClosed: "The waiting room is closed.",
   /** @param {string} seats */
   saleOver: (seats) => `The sale is over, with ${seats} sold.`,

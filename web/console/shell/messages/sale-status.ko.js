@@ -65,6 +65,8 @@ export const ko = {
   scheduled: (time, people) => `${time}에 오픈합니다. 대기실에 ${people}이 있습니다.`,
   drawing: "순서를 추첨하고 있습니다.",
   draining: (people) => `대기열을 마감했습니다. ${people}이 남았습니다.`,
+  drainingWithAway: (present, away) =>
+    `대기열을 마감했습니다. ${present}이 접속 중입니다. 자리를 비웠거나 극장 대기 중인 ${away}이 있어 판매는 계속됩니다.`,
   waitingRoomClosed: "대기실이 종료되었습니다.",
   saleOver: (seats) => `판매가 끝났습니다. ${seats}이 팔렸습니다.`,
   inQueue: (people) => `${people}이 대기 중입니다.`,
