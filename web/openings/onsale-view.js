@@ -17,6 +17,7 @@ import { nameKey } from "../venues/venue-name.js";
  * @property {number} now
  * @property {string[]} venues The names of all cinemas.
  * @property {string[]} places The openings in which the visitor has a place.
+ * @property {(opening: string) => "waiting" | "called" | undefined} waitIn The visitor's wait for a cinema.
  * @property {string} home The visitor's cinema; empty if there is none.
  * @property {import("../shared/timetable.js").ListedShowing} [onlyShowing] Set if nothing else is on sale.
  *
@@ -71,7 +72,7 @@ function countdownDisplay({ tag, messages }, status, now) {
 const seatsOnOffer = ({ seats }) => Math.max(seats.free - (seats.set_aside ?? 0), 0);
 
 /** @param {Language} language @param {Onsale} onsale @param {Context} context @returns {Display} */
-function displayOf(language, { status, programme, sold_out_venues: soldOut }, { now, venues, home }) {
+function displayOf(language, { status, programme, sold_out_venues: soldOut }, { now, venues, home, waitIn }) {
   const { tag } = language;
   const words = startMessages[tag];
   const state = displayedState(status);
@@ -83,7 +84,9 @@ function displayOf(language, { status, programme, sold_out_venues: soldOut }, { 
 
   const soldOutKeys = new Set(soldOut?.map(nameKey));
   const withSeats = words.withSeats(number(tag, programme.venues - soldOutKeys.size));
-  const atHome = soldOutKeys.has(nameKey(home)) ? [words.soldOutAt(home), status.rules.decline && words.mayWait] : [];
+  const wait = waitIn(status.opening);
+  const isSoldOut = soldOutKeys.has(nameKey(home)) && wait !== "called";
+  const atHome = isSoldOut ? [words.soldOutAt(home), status.rules.decline && !wait && words.mayWait] : [];
   const news = [...atHome, withSeats].filter(Boolean).join(" ");
   if (programme.venues >= MIN_CINEMA_LIGHTS) {
     // Each cinema keeps its light, as far as the sale covers the whole chain.

@@ -49,6 +49,8 @@ class CardView {
 }
 
 export class OwnPlaces {
+  /** The visitor's wait for a cinema, by opening. @type {Map<string, Card["wait"]>} */
+  waits = new Map();
   /** By storage key. @type {Map<string, PlaceReader>} */
   #readers = new Map();
   /** @type {Map<string, CardView>} */
@@ -96,6 +98,8 @@ export class OwnPlaces {
     const cards = [...this.#readers.values()]
       .flatMap((reader) => placeCards(language, reader, this.#venues).map((card) => ({ reader, card })))
       .sort((a, b) => (a.card.deadline ?? Number.MAX_VALUE) - (b.card.deadline ?? Number.MAX_VALUE));
+
+    this.waits = new Map(cards.flatMap(({ reader, card }) => (card.wait ? [[reader.session.opening, card.wait]] : [])));
 
     const views = new Map();
     let needsAttention = false;

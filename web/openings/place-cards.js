@@ -9,7 +9,7 @@ import { seatList, seatOfPlace } from "../seats/seat-names.js";
 import { beginning as formatStart } from "../seats/showings.js";
 import { showingName } from "../shared/showing-name.js";
 import { currentWait } from "../shared/stored-wait.js";
-import { localMoment, number } from "../shared/words.js";
+import { localMoment, number, sentences } from "../shared/words.js";
 import { shownVenueOf } from "../venues/venue-name.js";
 
 /**
@@ -25,6 +25,7 @@ import { shownVenueOf } from "../venues/venue-name.js";
  * @property {number} [deadline] Counted down, by the server's clock.
  * @property {string} [note]
  * @property {string} [action] The link's text, unless it leads back to the place.
+ * @property {"waiting" | "called"} [wait] Set while the visitor waits for a cinema.
  * @property {string} [hold]
  * @property {string} [href] Unless it is the opening's page.
  */
@@ -61,7 +62,8 @@ function turnCard({ tag, messages }, { session }, ticket, venues) {
   const words = placeMessages[tag];
   const wait = currentWait(session, ticket.ticket);
   const facts = wait ? [words.setAside(shownVenueOf(venues, wait.venue))] : [];
-  const card = { heading: messages.page.turnTitle, facts, action: words.toTurn };
+  /** @type {Omit<Card, "kind">} */
+  const card = { heading: messages.page.turnTitle, facts, action: words.toTurn, wait: wait ? "called" : undefined };
   if (ticket.state === "admitted") {
     return { ...card, kind: "turn", deadline: Date.parse(ticket.enter_by), note: words.turnNote };
   }
@@ -79,12 +81,17 @@ function queueCard({ tag, messages: { page } }, { session, status }, ticket, ven
   if (status.state === "scheduled") return { kind: "lobby", heading: page.lobbyTitle, note: words.lobbyNote };
 
   const facts = ticket.number ? [`${page.yourNumber}: ${number(tag, ticket.number)}`] : [];
+  const wait = currentWait(session, ticket.ticket);
+  // A visitor who waits for a cinema is away only after missing their call.
+  if (ticket.state === "away" && wait) {
+    const note = sentences([words.waitEnded(shownVenueOf(venues, wait.venue)), words.awayNote]);
+    return { kind: "away", heading: words.missedCall, facts, note };
+  }
   if (ticket.state === "away") return { kind: "away", heading: words.away, facts, note: words.awayNote };
 
-  const wait = currentWait(session, ticket.ticket);
   if (wait) {
     const heading = words.venueWait(shownVenueOf(venues, wait.venue));
-    return { kind: "venue-wait", heading, facts, note: words.venueWaitNote };
+    return { kind: "venue-wait", heading, facts, note: words.venueWaitNote, wait: "waiting" };
   }
 
   if (typeof ticket.ahead === "number") facts.push(`${page.ahead}: ${number(tag, ticket.ahead)}`);
@@ -99,11 +106,13 @@ function queueCard({ tag, messages: { page } }, { session, status }, ticket, ven
 function ticketCard(language, reader, reading, venues) {
   const { tag, messages } = language;
   const { status, ticket } = reading;
+  const wait = ticket && !ticket.moved_to && currentWait(reader.session, ticket.ticket);
+  const note = wait ? placeMessages[tag].waitEnded(shownVenueOf(venues, wait.venue)) : undefined;
   /** @type {(heading: string) => Card} */
-  const ended = (heading) => ({ kind: "ended", heading, action: startMessages[tag].details });
+  const ended = (heading) => ({ kind: "ended", heading, note, action: startMessages[tag].details });
 
   if (!ticket || ticket.state === "done") return null;
-  if (status.state === "closed") return reader.wasInLine ? ended(messages.page.closedTitle) : null;
+  if (status.state === "closed") return reader.wasInLine || wait ? ended(messages.page.closedTitle) : null;
   if (ticket.moved_to) return ended(messages.page.movedTitle);
   if (!isInLine(reading)) return ended(ticket.state === "spent" ? messages.page.spentTitle : placeMessages[tag].left);
   if (status.cancelled) return ended(messages.page.calledOffTitle);

@@ -61,6 +61,11 @@ export class PlaceLoader {
     this.openings = places.filter(({ session }) => session.recall("place")).map(({ session }) => session.opening);
   }
 
+  /** Whether the visitor waits for a cinema in an opening, or has been called. @param {string} opening */
+  waitIn(opening) {
+    return this.#places?.waits.get(opening);
+  }
+
   async #load() {
     this.#isRequested = true;
     const { OwnPlaces } = await import("./own-places.js");

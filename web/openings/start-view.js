@@ -120,6 +120,7 @@ export class StartView {
         venues: venues.map(({ venue }) => venue),
         onlyShowing,
         places: this.#places.openings,
+        waitIn: (/** @type {string} */ opening) => this.#places.waitIn(opening),
       };
       return this.#onsaleView.render(this.#list, language, onsales, context);
     }

@@ -294,16 +294,28 @@ export class Auditorium {
     return lessSetAside(total, this.setAside);
   }
 
+  /** `free`, without the seats that are reserved for wheelchair users, unless the visitor is one. */
+  get usable() {
+    return lessSetAside(this.hall.seats.filter(this.#usableTest()).length, this.setAside);
+  }
+
+  /** Returns a function that says whether this visitor may hold a seat. */
+  #usableTest() {
+    const startsAt = Date.parse(this.showingOf(this.showing)?.starts_at);
+    const releasedAt = startsAt - this.#status.rules.wheelchair_until_s * 1_000;
+    const isReserving = this.session.now() < releasedAt && this.session.recall("wheelchair") !== true;
+    const unusableKinds = isReserving ? ["wheelchair", "companion"] : [];
+    return (seat) => this.isFree(seat) && !unusableKinds.includes(seat.kind);
+  }
+
   /** Whether the selected showing is on sale, but has no seat that this visitor may hold. */
   get isSoldOut() {
     const details = this.showingOf(this.showing);
     if (!this.hall || !details || this.isOff) return false;
 
-    const releasedAt = Date.parse(details.starts_at) - this.#status.rules.wheelchair_until_s * 1_000;
-    const isReserving = this.session.now() < releasedAt && this.session.recall("wheelchair") !== true;
-    const unusableKinds = isReserving ? ["wheelchair", "companion"] : [];
+    const isUsable = this.#usableTest();
     let needed = ownSetAside(this.session, this.showing) > 0 ? 1 : this.setAside + 1;
-    return !this.hall.seats.some((seat) => this.isFree(seat) && !unusableKinds.includes(seat.kind) && --needed === 0);
+    return !this.hall.seats.some((seat) => isUsable(seat) && --needed === 0);
   }
 
   /** Applies the seat states that the server sent with a refused hold. They are never older than the displayed ones. */

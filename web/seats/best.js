@@ -3,10 +3,12 @@
 
 import { element, say } from "./element.js";
 
+const DEFAULT_COUNT = 2;
 const $ = (id) => document.getElementById(id);
 
 export class Best {
-  #wanted = 2;
+  /** The count that the visitor has set or asked for, if any. */
+  asked;
   #most = 1;
 
   /** `take` holds what is asked for: `{count, relax?}`; `onCount` hears of another count. */
@@ -21,13 +23,13 @@ export class Best {
   }
 
   /** A release gives back the seats that an earlier hold took from the limit. */
-  get #count() { return Math.min(this.#wanted, this.#most); }
+  get #count() { return Math.min(this.asked ?? DEFAULT_COUNT, this.#most); }
 
   /** Shows the count of a request that was made elsewhere, because a refusal refers to it. */
-  adopt(count) { this.#wanted = count; }
+  adopt(count) { this.asked = count; }
 
   #set(count) {
-    this.#wanted = Math.min(Math.max(count, 1), this.#most);
+    this.asked = Math.min(Math.max(count, 1), this.#most);
     this.#show();
     this.onCount();
   }

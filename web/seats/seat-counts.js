@@ -28,11 +28,13 @@ export class SeatCounts {
     this.#auditorium = auditorium;
   }
 
-  /** How many seats this visitor may hold; undefined if that is unknown. @param {string} showing */
-  usable(showing) {
+  /** How many seats this visitor may hold; undefined if that is unknown.
+   * @param {string} showing @param {boolean} [wheelchair] By default, the visitor's setting. */
+  usable(showing, wheelchair) {
     const { session } = /** @type {any} */ (this.#auditorium);
     const seats = this.#byShowing.get(showing);
-    return seats && seats[session.recall("wheelchair") ? "seats_left" : "available"] + ownSetAside(session, showing);
+    const count = (wheelchair ?? session.recall("wheelchair")) ? "seats_left" : "available";
+    return seats && seats[count] + ownSetAside(session, showing);
   }
 
   /** Whether any seat is free, even if it is reserved for wheelchair users. @param {string} showing */

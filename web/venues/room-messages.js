@@ -34,6 +34,10 @@ const en = {
   waitText:
     "You keep your number. Seats that become free there are set aside for those who wait, in the order of their numbers.",
   passedUp: "You are not called for showings that have enough seats for you now.",
+  allPassedUp:
+    "Every showing there has enough free seats for you now, though perhaps not side by side. You are not called for these showings, only if another is added.",
+  noneCanCall:
+    "You would be called only if a showing is added. The present ones have enough seats for you now, start too soon, or are in a hall that does not suit your party.",
   notNow: "Not now",
   aheadThere: "waiting ahead of you for this cinema",
   wanted: "Seats you want",
@@ -46,6 +50,15 @@ const en = {
   missEndsWait: "If you do not enter in time, the seats go to others and your wait ends.",
   stop: "Stop waiting",
   stopText: "To choose among the seats that are free now, stop waiting. You keep your number.",
+  /** @param {string} venue */
+  stopSure: (venue) => `Stop waiting for ${venue}?`,
+  stopWarning:
+    "While you are not waiting, seats there go first to those who are. You keep your number: if you wait again on your turn, you have your rank back.",
+  keepWaiting: "Go on waiting",
+  pausedText: "Calls go on after the pause. Seats that come back until then are kept for those who wait.",
+  /** @param {string} venue */
+  endedText: (venue) => `Your wait for ${venue} has ended without seats.`,
+  giveUpSeats: "Give up these seats",
   declineCall: "Keep waiting",
   declineSure: "Give up these seats?",
   declineText:
@@ -77,6 +90,10 @@ const ko = {
   mayWait: "차례가 되면 이 극장의 좌석을 기다릴 수 있습니다.",
   waitText: "대기 번호는 유지됩니다. 이 극장에 나오는 좌석은 기다리는 분께 번호 순서대로 배정됩니다.",
   passedUp: "지금 인원만큼 좌석이 남아 있는 회차로는 호출되지 않습니다.",
+  allPassedUp:
+    "이 극장의 모든 회차에 지금 인원만큼 좌석이 남아 있습니다(떨어진 좌석일 수 있음). 이 회차들로는 호출되지 않으며, 회차가 추가될 때만 호출됩니다.",
+  noneCanCall:
+    "회차가 추가될 때만 호출됩니다. 현재 회차는 이미 좌석이 충분하거나, 곧 시작하거나, 상영관이 일행에 맞지 않습니다.",
   notNow: "나중에",
   aheadThere: "내 앞에서 이 극장을 기다리는 사람",
   wanted: "원하는 좌석 수",
@@ -88,6 +105,13 @@ const ko = {
   missEndsWait: "시간 안에 입장하지 않으면 좌석은 다른 분께 넘어가고 이 극장 대기는 끝납니다.",
   stop: "그만 기다리기",
   stopText: "지금 남은 좌석에서 고르려면 그만 기다리기를 누르세요. 번호는 그대로입니다.",
+  stopSure: (venue) => `${venue} 대기를 그만할까요?`,
+  stopWarning:
+    "기다리지 않는 동안에는 이 극장의 좌석이 기다리는 분께 먼저 배정됩니다. 번호는 유지되므로, 차례가 되어 다시 기다리면 원래 순서로 돌아갑니다.",
+  keepWaiting: "대기 유지하기",
+  pausedText: "일시 중지가 끝나면 호출이 이어집니다. 그동안 나오는 좌석은 기다리는 분들을 위해 남겨 둡니다.",
+  endedText: (venue) => `${venue} 대기가 좌석 배정 없이 끝났습니다.`,
+  giveUpSeats: "이 좌석 포기하기",
   declineCall: "계속 기다리기",
   declineSure: "이 좌석을 넘길까요?",
   declineText: "좌석은 다른 분께 넘어갑니다. 같은 번호로 계속 기다리며, 이후에 나오는 좌석으로 호출됩니다.",
@@ -118,6 +142,10 @@ const ja = {
   mayWait: "順番が来たら、この劇場の空席待ちができます。",
   waitText: "番号は保持されます。この劇場に出た空席は、お待ちの方に番号順で確保されます。",
   passedUp: "現在すでに人数分の空席がある回ではお呼びしません。",
+  allPassedUp:
+    "この劇場のすべての回に、現在人数分の空席があります（並びとは限りません）。これらの回ではお呼びせず、回が追加された場合のみお呼びします。",
+  noneCanCall:
+    "回が追加された場合のみお呼びします。現在の回は、すでに人数分の空席があるか、開始が近いか、ご希望に合う席のないスクリーンです。",
   notNow: "今はしない",
   aheadThere: "あなたより前にこの劇場を待っている人数",
   wanted: "希望の席数",
@@ -129,6 +157,13 @@ const ja = {
   missEndsWait: "時間内に入場しないと席はほかの方に回り、空席待ちは終了します。",
   stop: "空席待ちをやめる",
   stopText: "今ある空席から選ぶには、空席待ちをやめてください。番号はそのままです。",
+  stopSure: (venue) => `${venue}の空席待ちをやめますか？`,
+  stopWarning:
+    "待っていない間、この劇場の空席はお待ちの方に先に回ります。番号は保持され、順番が来たときにもう一度待てば元の順位に戻ります。",
+  keepWaiting: "このまま待つ",
+  pausedText: "再開後に呼び出しを続けます。それまでに出た空席は、お待ちの方のために取り置かれます。",
+  endedText: (venue) => `${venue}の空席待ちは、お席をご用意できないまま終了しました。`,
+  giveUpSeats: "この席を見送る",
   declineCall: "待ち続ける",
   declineSure: "この席を見送りますか？",
   declineText: "席はほかの方に回ります。同じ番号で待ち続け、この後に出る空席でお呼びします。",
@@ -159,6 +194,8 @@ const zh = {
   mayWait: "轮到您时，可以选择等待这家影院。",
   waitText: "您的号码保留。这家影院空出的座位会按号码顺序预留给等待的人。",
   passedUp: "目前座位已足够的场次不会再叫您。",
+  allPassedUp: "这家影院的所有场次目前都有足够的座位（不一定相邻）。这些场次不会叫您，只有加场时才会叫您。",
+  noneCanCall: "只有加场时才会叫您。现有场次或已有足够座位，或即将开场，或影厅不符合您的需要。",
   notNow: "暂不",
   aheadThere: "排在您前面等待这家影院的人数",
   wanted: "需要的座位数",
@@ -169,6 +206,12 @@ const zh = {
   missEndsWait: "若未按时进入，座位将让给他人，您的等待也随之结束。",
   stop: "停止等待",
   stopText: "要选择现有的余票，请停止等待。您的号码不变。",
+  stopSure: (venue) => `停止等待${venue}？`,
+  stopWarning: "不等待期间，这家影院的座位会先给正在等待的人。您的号码保留：轮到您时再次等待，即可恢复原来的顺位。",
+  keepWaiting: "保持等待",
+  pausedText: "暂停结束后将继续叫号。其间空出的座位会留给等待的人。",
+  endedText: (venue) => `您对${venue}的等待已结束，未能获得座位。`,
+  giveUpSeats: "放弃这些座位",
   declineCall: "继续等待",
   declineSure: "放弃这些座位？",
   declineText: "座位将让给他人。您以原号码继续等待，之后有座位空出时再叫您。",
@@ -201,6 +244,10 @@ const de = {
   waitText:
     "Sie behalten Ihre Nummer. Plätze, die dort frei werden, legen wir den Wartenden in der Reihenfolge ihrer Nummern zurück.",
   passedUp: "Für Vorstellungen, die jetzt genug Plätze für Sie haben, werden Sie nicht aufgerufen.",
+  allPassedUp:
+    "Jede Vorstellung dort hat jetzt genug freie Plätze für Sie, wenn auch vielleicht nicht nebeneinander. Für diese werden Sie nicht aufgerufen, nur für eine zusätzliche.",
+  noneCanCall:
+    "Sie würden nur für eine zusätzliche Vorstellung aufgerufen. Die jetzigen haben schon genug Plätze für Sie, beginnen zu bald oder laufen in einem Saal, der für Ihre Gruppe nicht passt.",
   notNow: "Jetzt nicht",
   aheadThere: "vor Ihnen in der Schlange für dieses Kino",
   wanted: "Gewünschte Plätze",
@@ -213,6 +260,14 @@ const de = {
   missEndsWait: "Treten Sie nicht rechtzeitig ein, gehen die Plätze an andere, und Ihr Warten endet.",
   stop: "Nicht mehr warten",
   stopText: "Um unter den jetzt freien Plätzen zu wählen, beenden Sie das Warten. Ihre Nummer bleibt.",
+  stopSure: (venue) => `Nicht mehr auf ${venue} warten?`,
+  stopWarning:
+    "Solange Sie nicht warten, gehen Plätze dort zuerst an die Wartenden. Ihre Nummer bleibt: Warten Sie wieder, wenn Sie dran sind, haben Sie Ihren Rang zurück.",
+  keepWaiting: "Warten fortsetzen",
+  pausedText:
+    "Nach der Pause geht es mit den Aufrufen weiter. Plätze, die bis dahin frei werden, bleiben den Wartenden vorbehalten.",
+  endedText: (venue) => `Ihr Warten auf ${venue} ist ohne Plätze zu Ende gegangen.`,
+  giveUpSeats: "Auf die Plätze verzichten",
   declineCall: "Weiter warten",
   declineSure: "Auf diese Plätze verzichten?",
   declineText:
@@ -246,6 +301,10 @@ const es = {
   waitText:
     "Conservas tu número. Los asientos que se liberen allí se apartan para quienes esperan, por orden de número.",
   passedUp: "No te llamaremos para las sesiones que ya tienen asientos suficientes para ti.",
+  allPassedUp:
+    "Todas las sesiones de ese cine tienen ahora asientos suficientes para ti, aunque quizá no juntos. No te llamaremos para ellas, solo si se añade otra.",
+  noneCanCall:
+    "Solo te llamaríamos si se añade una sesión. Las actuales ya tienen asientos suficientes para ti, empiezan demasiado pronto o son en una sala que no sirve para tu grupo.",
   notNow: "Ahora no",
   aheadThere: "por delante de ti en la espera de este cine",
   wanted: "Asientos que quieres",
@@ -258,6 +317,14 @@ const es = {
   missEndsWait: "Si no entras a tiempo, los asientos pasan a otros y tu espera termina.",
   stop: "Dejar de esperar",
   stopText: "Para elegir entre los asientos libres ahora, deja de esperar. Conservas tu número.",
+  stopSure: (venue) => `¿Dejar de esperar a ${venue}?`,
+  stopWarning:
+    "Mientras no esperes, los asientos de ese cine van primero a quienes esperan. Conservas tu número: si vuelves a esperar en tu turno, recuperas tu posición.",
+  keepWaiting: "Continuar la espera",
+  pausedText:
+    "Las llamadas siguen tras la pausa. Los asientos que se liberen hasta entonces se guardan para quienes esperan.",
+  endedText: (venue) => `Tu espera de ${venue} ha terminado sin asientos.`,
+  giveUpSeats: "Renunciar a los asientos",
   declineCall: "Seguir esperando",
   declineSure: "¿Renunciar a estos asientos?",
   declineText:

@@ -62,16 +62,18 @@ export class VenueChooser {
   /** @param {State} state */
   render(state = this.#state) {
     this.#state = state;
-    const { tag, venues, chosen } = state;
+    const { tag, venues, chosen, seatsOf } = state;
     const words = chooserMessages[tag];
 
     this.area.hidden = venues.length < 2;
     this.#panel.hidden = !this.isOpen;
     this.#toggle.setAttribute("aria-expanded", String(this.isOpen));
-    renderIfChanged(this.#toggle, [tag, chosen], () => [
+    // The times below a sold-out cinema are those of others.
+    const note = chosen && seatsOf?.(chosen) === 0 ? words.soldOut : chosen?.region;
+    renderIfChanged(this.#toggle, [tag, chosen, note], () => [
       element("b", {}, chosen ? shownVenue(chosen) : words.choose),
       " ",
-      element("span", { class: "soft" }, chosen?.region ?? ""),
+      element("span", { class: "soft" }, note ?? ""),
     ]);
     if (!this.isOpen) return void renderIfChanged(this.#venueList, null, () => []);
 

@@ -8,14 +8,16 @@ import { findVenue, shownVenueOf } from "./venue-name.js";
 import { VenueProgramme } from "./venue-programme.js";
 import { VenueSeats } from "./venue-seats.js";
 import { WaitFollower } from "./wait-follower.js";
-import { callScene, partyFact, waitScene } from "./wait-scenes.js";
+import { hasRoom, loadProspects, warningFor } from "./wait-outlook.js";
+import { callScene, partyFact, stopQuestion, waitScene } from "./wait-scenes.js";
 import { element, fill as renderIfChanged } from "../seats/element.js";
 import { beginning as formatStart } from "../seats/showings.js";
 import { chooseVenue } from "../shared/chosen-venue.js";
 import { organiserUrl } from "../shared/onward.js";
 import { Problem } from "../shared/session.js";
 import { showingName, shownVenue } from "../shared/showing-name.js";
-import { clock, number } from "../shared/words.js";
+import { latestWait } from "../shared/stored-wait.js";
+import { clock, number, sentences } from "../shared/words.js";
 
 /**
  * @typedef {object} Page
@@ -28,6 +30,8 @@ import { clock, number } from "../shared/words.js";
  * @typedef {import("./venue-chooser.js").Venue} Venue
  * @typedef {import("../waiting-room/visit.js").OnRetry} OnRetry
  * @typedef {import("../shared/stored-wait.js").Wait} Wait
+ * @typedef {import("./party-dialog.js").Party} Party
+ * @typedef {(title: string, text: string, stay: string, go: string) => Promise<boolean>} Confirm
  */
 
 /** The scenes of a visitor who still has to find seats, while they are on sale. */
@@ -145,6 +149,7 @@ export class VenueRoom {
     if (wait && isWaiting) this.#showWait(shown, wait, pageWords);
     else if (wait && call) this.#showCall(shown, { ...call, venue: this.#nameOf(wait.venue) }, pageWords);
     else if (SCENES_WITH_SEATS.includes(shown.name)) this.#showVenue(shown, pageWords);
+    else if (wait && shown.name === "closed") shown.text = roomMessages[tag].endedText(this.#nameOf(wait.venue));
     if (shown.waits || shown.name === "spent") shown.access = this.#setback(shown.name) ?? shown.access;
 
     if (wait && call && shown.name === "inside") return this.#renderCallNews(wait, call);
@@ -157,10 +162,10 @@ export class VenueRoom {
   /**
    * Asks for the party, and then waits for the cinema on the screen.
    * @param {any} words The language's messages.
-   * @param {number} maxSeats
+   * @param {{maxSeats: number, asked?: number}} sizes `asked` is how many seats the visitor has last asked for.
    * @param {(start: (onRetry: OnRetry) => Promise<void>) => void} run
    */
-  async askToWait({ page: pageWords, seats: seatWords }, maxSeats, run) {
+  async askToWait({ page: pageWords, seats: seatWords }, { maxSeats, asked }, run) {
     const { session } = this.#page.visit;
     const words = roomMessages[this.#tag];
     const { venue } = this;
@@ -169,34 +174,56 @@ export class VenueRoom {
     const wasSoldOut = this.#isSoldOut(venue);
     const texts = {
       title: this.#ticketState === "waiting" ? words.waitFor(shownVenue(venue)) : pageWords.declineSure,
-      text: wasSoldOut ? words.waitText : `${words.waitText} ${words.passedUp}`,
+      text: words.waitText,
       count: seatWords.bestCount,
       wheelchair: seatWords.wheelchair,
       go: words.waitFor(shownVenue(venue)),
       stay: words.notNow,
     };
     const suggested = {
-      seats: session.recall("wish")?.count ?? DEFAULT_PARTY_SIZE,
+      seats: asked ?? latestWait(session)?.seats ?? session.recall("wish")?.count ?? DEFAULT_PARTY_SIZE,
       wheelchair: this.#seats.wheelchair,
     };
-    const party = await this.#partyDialog.ask(texts, suggested, maxSeats);
+
+    /** @type {import("./wait-outlook.js").Prospect[] | null} */
+    let prospects = null;
+    void loadProspects(this.#page, venue.venue).then((loaded) => {
+      prospects = loaded;
+      this.#partyDialog.refresh();
+    });
+    const party = await this.#partyDialog.ask(texts, suggested, maxSeats, (chosen) => {
+      const warning = prospects || !wasSoldOut ? warningFor(prospects, chosen) : null;
+      return warning && words[warning];
+    });
     if (!party) return;
 
     chooseVenue(venue.venue);
     session.remember("wheelchair", party.wheelchair);
-    run((onRetry) => this.#startWait(venue, party, wasSoldOut, onRetry));
+    run(async (onRetry) => {
+      // Nobody is called for seats that were free when their wait began, so the visitor keeps the turn for them.
+      const hasTurn = this.#ticketState !== "waiting";
+      if (hasTurn && (await this.#hasNewRoom(venue, party, wasSoldOut, prospects))) return;
+      await this.#startWait(venue, party, onRetry);
+    });
   }
 
-  /** @param {Venue} venue @param {import("./party-dialog.js").Party} party @param {boolean} wasSoldOut
-   * @param {OnRetry} onRetry */
-  async #startWait(venue, party, wasSoldOut, onRetry) {
-    const { visit } = this.#page;
-
-    // Nobody is called for seats that were free when their wait began, so the visitor keeps the turn for them.
-    if (wasSoldOut && this.#ticketState !== "waiting") {
+  /** Whether seats for the party have come back while the visitor read the question.
+   * @param {Venue} venue @param {Party} party @param {boolean} wasSoldOut
+   * @param {import("./wait-outlook.js").Prospect[] | null} before */
+  async #hasNewRoom(venue, party, wasSoldOut, before) {
+    if (wasSoldOut) {
       await this.#seats.load();
-      if ((this.#seats.counter()?.(venue) ?? 0) >= party.seats) return;
+      return (this.#seats.counter()?.(venue) ?? 0) >= party.seats;
     }
+
+    const now = before && (await loadProspects(this.#page, venue.venue));
+    const [had, has] = [before, now].map((showings) => showings?.filter((it) => hasRoom(it, party)).length ?? 0);
+    return has > had;
+  }
+
+  /** @param {Venue} venue @param {Party} party @param {OnRetry} onRetry */
+  async #startWait(venue, party, onRetry) {
+    const { visit } = this.#page;
 
     try {
       await visit.decline(onRetry, { venue: venue.venue, ...party });
@@ -207,11 +234,20 @@ export class VenueRoom {
     }
   }
 
-  /** Asks whether to pass up the seats of a call.
-   * @param {(title: string, text: string, stay: string, go: string) => Promise<boolean>} confirm */
+  /** Asks whether to pass up the seats of a call. @param {Confirm} confirm */
   confirmDecline(confirm) {
     const words = roomMessages[this.#tag];
-    return confirm(words.declineSure, words.declineText, words.keepTurn, words.declineCall);
+    return confirm(words.declineSure, words.declineText, words.keepTurn, words.giveUpSeats);
+  }
+
+  /** Asks whether to stop waiting. @param {Confirm} confirm */
+  confirmStop(confirm) {
+    const venue = this.#nameOf(this.#page.visit.place.awaited?.venue ?? "");
+    return confirm(...stopQuestion(venue, { tag: this.#tag, isPaused: this.#isPaused }));
+  }
+
+  get #isPaused() {
+    return this.#page.visit.status.state === "paused";
   }
 
   /** A wait has the venue's id, so that it outlasts a rename. @param {string} id */
@@ -230,8 +266,9 @@ export class VenueRoom {
     const words = roomMessages[this.#tag];
     const { awaited } = this.#page.visit.place;
     const { lost } = this.#callNews;
+    const withdrawnText = sentences([words.withdrawnText, this.#isPaused && words.pausedText]);
 
-    if (awaited) return lost === "withdrawn" ? [words.withdrawnTitle, words.withdrawnText] : undefined;
+    if (awaited) return lost === "withdrawn" ? [words.withdrawnTitle, withdrawnText] : undefined;
     if (this.#refusedVenue) return [words.notWaitingTitle(this.#nameOf(this.#refusedVenue)), words.notWaitingText];
     if (lost !== "missed") return undefined;
     return [
@@ -271,7 +308,8 @@ export class VenueRoom {
     if (this.#isSoldOut(venue)) {
       shown.second = shown.name === "turn" ? { does: "enter", text: pageWords.enter } : shown.action;
       shown.action = wait;
-    } else if (this.isWide && shown.second?.does === "decline") {
+    } else if (shown.second?.does === "decline" || (shown.name === "sold-out" && place.hasDeclined)) {
+      // The seats that are left can be single ones, which are of no use to a party.
       shown.second = wait;
     }
   }
@@ -284,17 +322,18 @@ export class VenueRoom {
 
   /** @param {any} shown @param {Wait} wait @param {any} pageWords */
   #showWait(shown, wait, pageWords) {
-    const { session, status } = this.#page.visit;
+    const { session } = this.#page.visit;
     const situation = {
       ...this.#situation(pageWords),
-      isPaused: status.state === "paused",
+      isPaused: this.#isPaused,
       isSaved: session.isSaved,
       hasContactForm: organiserUrl("waitlist") !== null,
     };
 
     Object.assign(shown, waitScene({ ...wait, venue: this.#nameOf(wait.venue) }, situation));
     shown.facts.unshift(partyFact(wait, this.#tag));
-    this.#showSeatsLeft(shown, this.#seats.find(wait.venue));
+    // During a pause, the counts include the seats that are kept for those who wait.
+    if (!this.#isPaused) this.#showSeatsLeft(shown, this.#seats.find(wait.venue));
   }
 
   /** @param {any} shown @param {{venue: string, seats: number}} call @param {any} pageWords */

@@ -23,11 +23,10 @@ export function waitScene(wait, { tag, pageWords, isLastChance, isPaused, isSave
   // Without storage, the link in a message would not lead back to the visitor's place.
   const offersContact = hasContactForm && isSaved;
   const text = sentences([
-    isPaused && pageWords.pausedTitle,
     isSaved && words.mayClose,
     offersContact ? words.toldByOrganiser : words.toldByPage,
     isLastChance ? pageWords.turnLast : words.missEndsWait,
-    words.stopText,
+    !isPaused && words.stopText,
   ]);
 
   return {
@@ -38,6 +37,7 @@ export function waitScene(wait, { tag, pageWords, isLastChance, isPaused, isSave
     action: offersContact ? { does: "leaveContact", text: pageWords.waitlistContact } : null,
     second: { does: "stopWaiting", text: words.stop },
     mayClose: isSaved,
+    ...(isPaused && { access: [pageWords.pausedTitle, words.pausedText] }),
   };
 }
 
@@ -45,6 +45,15 @@ export function waitScene(wait, { tag, pageWords, isLastChance, isPaused, isSave
 export function partyFact({ seats, wheelchair }, tag) {
   const words = roomMessages[tag];
   return [wheelchair ? words.wantedWithSpace : words.wanted, number(tag, seats)];
+}
+
+/** The question before a visitor stops waiting, as the title, the text and the two answers.
+ * @param {string} venue @param {{tag: string, isPaused: boolean}} situation
+ * @returns {[string, string, string, string]} */
+export function stopQuestion(venue, { tag, isPaused }) {
+  const words = roomMessages[tag];
+  const text = sentences([isPaused && words.pausedText, words.stopWarning]);
+  return [words.stopSure(venue), text, words.keepWaiting, words.stop];
 }
 
 /** The turn of a visitor for whom `seats` are set aside.

@@ -77,7 +77,7 @@ export class HallView {
       return true;
     } else {
       const none = auditorium.free > 0 ? words.kinds.wheelchair : words.soldOut;
-      this.#setCaption("", auditorium.isSoldOut ? none : words.left(number(tag, auditorium.free)));
+      this.#setCaption("", auditorium.isSoldOut ? none : words.left(number(tag, auditorium.usable)));
     }
     this.lights.seats(hall, auditorium.stateOf);
     return false;

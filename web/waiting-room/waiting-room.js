@@ -307,8 +307,8 @@ const acts = {
     const isNothingLeft = model.status.sold_out && !model.status.only_wheelchair_spaces;
     if (isNothingLeft || await sure(words.declineSure, words.seatsTakenText, said.seats.stay, words.decline)) doing(() => visit.decline(hindered));
   },
-  waitForVenue: () => venueLoader.room.askToWait(said, mostWished(), (start) => doing(() => start(hindered))),
-  stopWaiting: () => doing(() => visit.stopWaiting(hindered)),
+  waitForVenue: () => venueLoader.room.askToWait(said, { maxSeats: mostWished(), asked: seatWindow.best?.asked }, (start) => doing(() => start(hindered))),
+  stopWaiting: async () => await (venueLoader.room?.confirmStop(sure) ?? true) && doing(() => visit.stopWaiting(hindered)),
   declineCall: async () => await venueLoader.room.confirmDecline(sure) && doing(() => visit.decline(hindered)),
   leaveWindow,
   endVisit,

@@ -33,6 +33,7 @@ async function joinForRiverside(opening) {
   const page = await openPage(context, `${service.base}/openings/${opening}`);
   await chooseCinema(page, "Riverside", "Seoul");
   await waitForText(page, "#venue-news", "Riverside is sold out");
+  await waitForText(page, "#venue-toggle", "Riverside Sold out");
 
   await page.click("[data-does=join]");
   return { context, page };
@@ -93,7 +94,7 @@ async function seatsOf(opening, showing) {
   return seats.filter((/** @type {any} */ { state }) => state === "free").map((/** @type {any} */ { seat }) => seat);
 }
 
-test("on her turn, waiting is the main button, also in a sale that is not wide, which offers the waitlist too", async () => {
+test("on her turn, waiting is the main button, also in a sale that is not wide, whose waitlist follows a plain decline", async () => {
   const { opening } = await nationalSale(service, { capacity: 1 });
   await sellAtCounter(service, opening, "venue-0-0", ["A1"]);
   const ahead = await admittedFan(service, opening);
@@ -106,9 +107,15 @@ test("on her turn, waiting is the main button, also in a sale that is not wide, 
   await assertAccessibleFullPage(page, "national-turn-phone");
   await page.click("#second-action[data-does=enter]");
   await page.click("#programme [value=venue-0-0]");
-  await page.click("[data-does=decline]");
-  await page.click("#confirm-go");
+  await waitForText(page, "#second-action", "Wait for Ginkgo Square");
+  // usher takes a wait for an unknown venue as a plain decline.
+  await context.route(/admission\?/, (/** @type {Route} */ route) =>
+    route.continue({ url: route.request().url().replace("Ginkgo", "Nowhere") }),
+  );
+  await page.click("#second-action");
+  await page.click("#party-go");
   await page.waitForSelector("[data-does=waitlist]");
+  await page.waitForSelector("[data-does=waitForVenue]");
   await closeContexts(context);
 });
 

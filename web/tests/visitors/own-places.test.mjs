@@ -277,8 +277,17 @@ test("a fan who waits for her cinema sees that on the start page, and then her c
   await page.goto(service.base);
   await waitForText(page, "#places [data-kind=venue-wait]", /Waiting for Riverside.*Your place is kept/s);
   await waitForText(page, "#onsale-state", "Riverside is sold out");
+  assert.doesNotMatch(await page.innerText("#onsale-state"), /you can wait/);
   await service.operate("DELETE", `${opening}/bookings/${booking}`);
   await waitForText(page, "#places [data-kind=turn]", "Seats at Riverside are set aside for you");
+  assert.doesNotMatch(await page.innerText("#onsale-state"), /Riverside is sold out/);
+
+  // A call lasts five minutes.
+  const miss = async (/** @type {import("playwright-core").Route} */ route) =>
+    route.fulfill({ json: { ...(await (await route.fetch()).json()), state: "away" } });
+  await context.route(/\/tickets\/[^/]+$/, miss);
+  await waitForText(page, "#places [data-kind=away]", /You missed your call.*Your wait for Riverside has ended/s);
+  await context.unrouteAll({ behavior: "wait" });
   await page.click("#places a");
   await waitForText(page, "#figure-label", "set aside for you");
   await closeContexts(context);

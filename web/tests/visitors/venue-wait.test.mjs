@@ -18,7 +18,14 @@ import {
   waitForScene,
   waitForText,
 } from "../support/index.mjs";
-import { addShowing, fanWaitingForRiverside, nationalSale, releaseInJeju, waitForVenue } from "./national-sale.mjs";
+import {
+  addShowing,
+  fanWaitingForRiverside,
+  nationalSale,
+  releaseInJeju,
+  sellAtCounter,
+  waitForVenue,
+} from "./national-sale.mjs";
 import { SMALL_PHONE, confirmHold } from "./phone-fixtures.mjs";
 
 /** @import { Page, Request, Route } from "playwright-core" */
@@ -95,7 +102,9 @@ test("a fan goes on waiting after she declines a call or it is withdrawn, until 
   await waitForVenue(page);
 
   await service.operate("DELETE", `${opening}/bookings/${booking}`);
+  await waitForText(page, "#hall-aside", "2 left");
   await page.click("[data-does=declineCall]");
+  await waitForText(page, "#confirm-go", "Give up these seats");
   await page.click("#confirm-go");
   await waitForText(page, "#headline", "Waiting for Riverside");
 
@@ -106,11 +115,45 @@ test("a fan goes on waiting after she declines a call or it is withdrawn, until 
   await waitForScene(page, "venue-wait");
 
   await page.click("[data-does=stopWaiting]");
+  await page.click("#confirm-go");
   await waitForScene(page, "turn");
   await waitForText(page, "#explanation", "You keep your number");
   await page.click("#why");
   const steps = /began to wait for Riverside.*called.*gave up the seats.*called.*no longer on sale.*stopped waiting/s;
   await waitForText(page, "#story ol", steps);
+  await closeContexts(context);
+});
+
+test("a party can wait for a cinema that has a single seat left, through a pause and until the sale ends", async () => {
+  const { opening, booking } = await nationalSale(service);
+  await service.operate("DELETE", `${opening}/bookings/${booking}`);
+  await sellAtCounter(service, opening, "riverside", ["A1"]);
+  await pollOpening(service, opening, "/venues?venue=Riverside", ({ venues }) => venues[0].available === 1);
+  const { context, page } = await openRiverside(opening);
+  await page.click("[data-does=join]");
+  await page.click("#best-more");
+  await page.click("#best-take");
+
+  await page.click("#second-action[data-does=waitForVenue]");
+  assert.equal(await page.inputValue("#party [name=seats]:checked"), "3");
+  await page.click("#party label:has([value='1'])");
+  await waitForText(page, "#party-warning", "only if another is added");
+  await assertAccessible(page, "national-party-warning-phone");
+  await page.click("#party label:has([value='2'])");
+  await page.waitForSelector("#party-warning", { state: "hidden" });
+  await page.click("#party-go");
+  await waitForText(page, "#facts", /Seats left at Riverside\s*1/);
+  await waitForScene(page, "venue-wait");
+
+  await service.operate("POST", `${opening}/pause`);
+  await waitForText(page, "#access", "Calls go on after the pause");
+  assert.doesNotMatch(await page.innerText("#facts"), /Seats left/);
+  await service.operate("POST", `${opening}/close`);
+  await waitForText(page, "#explanation", "Your wait for Riverside has ended without seats");
+  await page.reload();
+  await waitForText(page, "#explanation", "Your wait for Riverside has ended without seats");
+  await page.goto(service.base);
+  await waitForText(page, "#places", "Your wait for Riverside has ended without seats");
   await closeContexts(context);
 });
 

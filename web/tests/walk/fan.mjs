@@ -12,9 +12,9 @@ const SEARCHES = ["", "jeju", "yong", "lights", "nowhere"];
 /** The first pattern that matches gives a control's weight. A purchase takes many taps, so those that lead to one weigh
  * most. @type {[RegExp, number][]} */
 const WEIGHTS = [
-  [/^(Leave|Cancel the booking|Release|Stay|Keep|Not now|Stop waiting)/, 2],
+  [/^(Leave|Cancel the booking|Release|Stay|Keep|Not now|Go on waiting|Stop waiting)/, 2],
   [/^Book now/, 10],
-  [/^(Wait for |Keep waiting)/, 20],
+  [/^(Wait for |Keep waiting|Give up these seats)/, 20],
   [/\d:\d\d [AP]M/, 8],
   [/Yongsan|Gangnam|Jeju|^(Choose|My seats|Get in line|Go in|Go to)/, 6],
   [/^(Zoom|Whole hall|History|Play a sound|Sound|Notify|Save|Send|Add to|Put the|Language)/, 0.3],

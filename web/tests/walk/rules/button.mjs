@@ -91,8 +91,10 @@ function* checkPlace({ tapped, truth, view }) {
   // She keeps her turn if seats have come back while she read the question.
   if (awaited && truth.wait?.venue !== awaited && seatsLeft(truth, awaited) === 0)
     yield `"${text}" led to "${view.headline}"`;
-  if (text === "Stop waiting" && truth.wait) yield `"${text}" did not end her wait`;
-  if (text === "Keep waiting" && !truth.wait) yield `"${text}" ended her wait`;
+  const stops = text === "Stop waiting" && Boolean(tapped.view.dialog);
+  if (stops && truth.wait) yield `"${text}" did not end her wait`;
+  const keepsWait = !stops && /^(Stop waiting|Keep waiting|Go on waiting|Give up these seats)$/.test(text);
+  if (keepsWait && !truth.wait) yield `"${text}" ended her wait`;
 }
 
 /** @param {Tap} tap */

@@ -71,7 +71,8 @@ const SENTENCES = [
   ],
   [pattern("Seats at VENUE are set aside for you"), ({ truth: { wait } }, venue) => wait?.call && wait.venue === venue],
   [/Your call was withdrawn/, ({ truth }) => truth.wait?.wasWithdrawn],
-  [/you can (choose to )?wait for it/, ({ truth }) => truth.status.rules.decline],
+  [/you can (choose to )?wait for it/, ({ truth }) => truth.status.rules.decline && !truth.wait],
+  [/Calls go on after the pause/, ({ truth }) => truth.status.state === "paused"],
   // No call's five minutes pass in a walk.
   [/You missed your call/, () => false],
   [/You are not waiting for/, ({ truth }) => !truth.wait],
