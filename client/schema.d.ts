@@ -1174,10 +1174,12 @@ export interface paths {
          *
          *     With `away=true` and a `venue`, the visitor waits for that venue instead, and needs no heartbeats. When a showing
          *     there gains enough seats, usher calls the waiting visitors in the order of their numbers: it admits them, sets seats
-         *     aside for them, and sends the webhook `visitor.admitted`. They are not called for a showing that has enough seats
-         *     now. They wait only if the response has `waits_for`, and can repeat the request to change their venue or party.
+         *     aside for them, and sends the webhook `visitor.admitted`. A showing that has enough seats now does not call them
+         *     until it has had too few. They wait only if the response has `waits_for`, and can repeat the request to change their
+         *     venue or party.
          *
-         *     A visitor who declines a call goes on waiting, for seats that become free later.
+         *     A visitor who declines a call goes on waiting, for seats that become free later. Until they have entered, a repeat of
+         *     their request to wait is a retry, and keeps the call.
          */
         delete: operations["decline_admission"];
         options?: never;
@@ -8793,6 +8795,11 @@ export interface components {
              * @example Lumen Gangnam
              */
             venue: string;
+            /**
+             * @description The venue's new name, if it has been renamed.
+             * @example Lumen Gangnam Station
+             */
+            venue_name?: string;
             /** @description Whether one of the seats must be a wheelchair space. */
             wheelchair: boolean;
         };
