@@ -11,6 +11,7 @@ In `premiere`, Standard seats cost 12,000 won (9,000 for youths), and Prime seat
     Parasite, Gangnam  3 pairs. The showing is then cancelled.
 
 Two more visitors never enter. `encore` and `rehearsal-1` reuse the showing ids, and sell 2 pairs and 1 pair.
+One of `encore`'s buyers waits for Busan, is called, and books in Gangnam after all.
 `preview` has not opened yet.
 """
 
@@ -163,9 +164,22 @@ def sell_premiere():
         until("the showing's bookings to be cancelled", lambda booking=booking: sale.is_cancelled(booking))
 
 
+def sell_encore():
+    sale = Sale("encore", week=1)
+    first, second = pair_orders("fri-gangnam", 2)
+    sale.sell([first])
+
+    busan = [f"{row}-{seat}" for row in "AB" for seat in range(1, 13)] + ["Box-a", "Box-b"]
+    sale.call("PATCH", "/showings/fri-busan/seats", {"block": busan, "reason": "a school"})
+    visitor = sale.join()
+    sale.call("DELETE", f"{visitor[0]}/admission?away=true&venue=Busan&seats=2", key=sale.enter(visitor))
+    sale.call("PATCH", "/showings/fri-busan/seats", {"free": busan})
+    sale.pay(sale.hold(sale.enter(visitor), *second))
+
+
 def sell_all():
     sell_premiere()
-    Sale("encore", week=1).sell(pair_orders("fri-gangnam", 2))
+    sell_encore()
     Sale("rehearsal-1", rehearsal=True).sell(pair_orders("fri-gangnam", 1))
     Sale("preview", week=2, opens_in=timedelta(hours=12))
 

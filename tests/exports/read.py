@@ -95,5 +95,8 @@ assert duckdb.sql(fans_by_venue).fetchall() == [("Busan", 12, 0, 0, 0), ("Gangna
 
 stated = f"""
     SELECT venue, outcome, stage, count(*) FROM '{cinema}/visitor_venues_v1.parquet'
-    JOIN '{cinema}/visitors_v1.parquet' USING (opening, ticket) GROUP BY ALL"""
+    JOIN '{cinema}/visitors_v1.parquet' USING (opening, ticket) WHERE opening = 'premiere' GROUP BY ALL"""
 assert duckdb.sql(stated).fetchall() == [("Gangnam", "left_queue", "held", 4)]
+
+calls = f"SELECT opening, venue, showing, seats, outcome FROM '{cinema}/venue_calls_v1.parquet'"
+assert duckdb.sql(calls).fetchall() == [("encore", "Busan", "fri-busan", 2, "held_other")]
