@@ -193,7 +193,10 @@ impl Opening {
         let all = if changes_rules { self.venue_queues.showings_with_offers() } else { Vec::new() };
 
         for at in changes.changed.iter().map(|showing| showing.at).chain(all) {
-            self.venue_queues.end_offers(at, || self.inventory.supply(at, event.at(), &self.policy));
+            // A party above a lowered `max_seats` is called for fewer seats, and those may still be free.
+            if self.venue_queues.end_offers(at, || self.inventory.supply(at, event.at(), &self.policy)) {
+                self.calls.review(at);
+            }
         }
     }
 

@@ -269,3 +269,15 @@ fn a_party_above_a_lowered_seat_limit_is_called_for_what_it_may_hold() {
     assert_eq!(sale.calls_after(change_policy(json!({"max_seats": 2}))).called, [ANN]);
     assert_eq!(sale.opening.open_call(&ANN).map(|call| call.seats), Some(2));
 }
+
+#[test]
+fn a_party_above_a_lowered_seat_limit_is_called_as_soon_as_the_seats_that_it_passed_up_are_too_few() {
+    // Gains count only once somebody has waited.
+    let mut sale = sale();
+    sale.execute(wait_at("Jeju", BEN, 1));
+    sale.free(&["A1", "A2", "A3", "A4"]);
+    sale.execute(wait(ANN, 4));
+    assert_eq!(sale.calls_after(change_policy(json!({"max_seats": 2}))).called, []);
+
+    assert_eq!(sale.calls_after(block(&["A1"])).called, [ANN]);
+}

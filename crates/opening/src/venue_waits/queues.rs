@@ -109,12 +109,16 @@ impl VenueQueues {
         self.last_offer
     }
 
-    /// Ends a showing's offers to the parties for which its free seats no longer suffice.
-    pub(super) fn end_offers(&mut self, showing: ShowingIndex, supply: impl FnOnce() -> SeatSupply) {
-        if let Some(offers) = self.offers.get_mut(&showing).filter(|offers| !offers.is_empty()) {
-            let supply = supply();
-            offers.retain(|(party, _)| supply.covers(SeatDemand::default().with(*party)));
-        }
+    /// Ends a showing's offers to the parties for which its free seats no longer suffice. Returns whether it ended any.
+    pub(super) fn end_offers(&mut self, showing: ShowingIndex, supply: impl FnOnce() -> SeatSupply) -> bool {
+        let Some(offers) = self.offers.get_mut(&showing).filter(|offers| !offers.is_empty()) else {
+            return false;
+        };
+
+        let supply = supply();
+        let count_before = offers.len();
+        offers.retain(|(party, _)| supply.covers(SeatDemand::default().with(*party)));
+        offers.len() < count_before
     }
 
     /// Starts a wait, which replaces any earlier one of `number`.
