@@ -308,11 +308,14 @@ impl Season<'_> {
 
     async fn assert_matches_model(&self) {
         let api = self.api();
+        // Without a position, a read may come from a cache that the last change has not invalidated yet.
+        let as_of = api.patch("/policy", OPERATOR_KEY, json!({})).await.as_of();
+
         for (hall, (venue, _, zone)) in self.halls.iter().zip(HALLS) {
             for expected in &hall.showings {
                 let path = self.path_of(expected).await;
-                let showing = api.query(&path, "").await.body;
-                let map = api.query(&format!("{path}/seats"), "").await.body;
+                let showing = api.query(&format!("{path}?after={as_of}"), "").await.body;
+                let map = api.query(&format!("{path}/seats?after={as_of}"), "").await.body;
                 let blocked = map["seats"].as_array().unwrap().iter().filter(|it| it["state"] != "free");
 
                 let price = &showing["effective_prices"]["category_prices"]["Standard"]["amount"];
