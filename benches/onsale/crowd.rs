@@ -22,7 +22,7 @@ const DISK_BYTES_PER_VISITOR: u64 = 4_000;
 const VISITORS_PER_OPEN_PAGE: u32 = 2_000;
 const VISITORS_PER_ADMISSION: u32 = 50;
 
-/// The resources that the roles used per visitor.
+/// The CPU time and memory that usher's processes used, per visitor.
 struct Usage {
     cpu_us: f64,
     /// The peak memory of the `command` instance that used the most.

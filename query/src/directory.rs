@@ -58,7 +58,7 @@ pub(crate) struct CurrentOpenings {
     pub(crate) as_of: AsOf,
 }
 
-/// Returns the latest name of each venue and hall that one of `entries` has renamed. Rehearsals do not count.
+/// Returns the current name of each venue and hall that was renamed in any opening of `entries`, except in a rehearsal.
 pub(crate) fn latest_names(entries: &DirectoryEntries) -> ShownNames {
     let mut names = ShownNames::default();
     entries.values().filter(|entry| !entry.is_rehearsal).for_each(|entry| names.merge(&entry.names));

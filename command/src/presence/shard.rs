@@ -135,6 +135,10 @@ impl PackedTicket {
         self.set_state(logged.state);
         self.set_number(logged.number);
         self.set_flag(WAITLISTED_FLAG, logged.waitlisted);
+        if logged.waitlisted {
+            // The page may close now, so its silence is no sign of an outage, also once the visitor is admitted.
+            self.heartbeat_due_tick = None;
+        }
         if before == logged.state || is_waiting(before) && is_waiting(logged.state) {
             return false;
         }
@@ -144,13 +148,10 @@ impl PackedTicket {
             self.set_flag(INTERVAL_SENT_FLAG, has_returned);
         }
 
-        let is_away_before_timeout =
-            is_waiting(before) && logged.state == TicketState::Away && !writer_notified;
-        let is_back = is_away_before_timeout && self.has_flag(ACTIVE_AGAIN_FLAG);
-        if is_away_before_timeout && !is_back {
-            // The visitor has asked to go away, so their silence is no sign of an outage.
-            self.heartbeat_due_tick = None;
-        }
+        let is_back = is_waiting(before)
+            && logged.state == TicketState::Away
+            && !writer_notified
+            && self.has_flag(ACTIVE_AGAIN_FLAG);
 
         self.set_flag(ACTIVE_AGAIN_FLAG, false);
         self.set_flag(WRITER_NOTIFIED_FLAG, is_back);

@@ -89,7 +89,7 @@ impl Opening {
         if !self.venue_queues.is_in_use() {
             return None;
         }
-        // A ticket whose place has moved on still has its number.
+        // After a move to another device, the old ticket keeps the number, but the wait belongs to the new one.
         let entry = self.queue.get(ticket).filter(|entry| !entry.state.is_final())?;
         self.venue_queues.terms(entry.number).map(|_| entry.number)
     }
@@ -187,7 +187,8 @@ impl Opening {
         self.queue.apply_waits_for_venue(&ticket, at)
     }
 
-    /// After each event, ends the offers whose seats are gone. Nobody has passed up the seats that come back later.
+    /// After each event, finds the showings that now have too few seats for a party that passed them up. Such a showing
+    /// may call that party again.
     fn end_passed_up_offers(&mut self, event: &Event, changes: &SeatChanges) {
         let changes_rules = matches!(event, Event::PolicyChanged(_)) || !showings_in(event).is_empty();
         let all = if changes_rules { self.venue_queues.showings_with_offers() } else { Vec::new() };
@@ -205,7 +206,8 @@ impl Opening {
         self.queue.set_state_of(&event.ticket, TicketState::Waiting)
     }
 
-    /// Ends the visitor's wait, if they have one, and their call with `outcome`. It must precede the ticket's end.
+    /// Ends the visitor's wait, if they have one, and their call with `outcome`. Call it before the queue ticket gets
+    /// a final state.
     pub(crate) fn end_venue_wait(&mut self, ticket: &Ticket, outcome: CallOutcome) {
         if let Some(number) = self.number_with_wait(ticket) {
             self.end_call_and_report(number, outcome);

@@ -227,12 +227,22 @@ fn silence_outlasts_a_lost_tenure_unless_another_instance_has_owned_the_partitio
 }
 
 #[test]
-fn visitors_who_asked_to_go_away_are_neither_returned_nor_missed() {
+fn the_silence_of_visitors_who_wait_for_a_venue_and_are_called_is_no_outage() {
     for is_anyone_else_there in [false, true] {
         let queue = QueueFixture::with_crowd(50, DEFAULT_RULES);
         queue.set_ticket(FAN, FAN, TicketState::Inside);
-        for state in [TicketState::Admitted, TicketState::Waiting, TicketState::Away] {
-            (0..50).for_each(|visitor| queue.set_ticket(visitor, visitor + 1, state));
+        for state in [TicketState::Admitted, TicketState::Waiting, TicketState::Admitted] {
+            for index in 0..50 {
+                let waitlisted = state == TicketState::Waiting;
+                let status = super::TicketSnapshot {
+                    index,
+                    ticket: super::ticket(index),
+                    number: index + 1,
+                    state,
+                    waitlisted,
+                };
+                queue.apply_change(super::PresenceChangeKind::Ticket(status));
+            }
         }
 
         let period = queue.run(60, 5, |_| queue.heartbeats(FAN..FAN + u32::from(is_anyone_else_there)));

@@ -19,7 +19,8 @@ use crate::settings::{Difference, Settings};
 
 /// Maximum number of listed actions of one kind.
 const MAX_ROWS: usize = 500;
-/// The same for one key and [`Occasion`], so that a busy key does not crowd out the others.
+/// Maximum number of listed actions of one kind for each staff key and [`Occasion`], so that a busy key does not crowd
+/// out the others.
 const MAX_ROWS_PER_KEY: usize = 100;
 const MAX_PURCHASE_STEPS_PER_KEY: usize = 10;
 

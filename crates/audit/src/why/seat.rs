@@ -128,7 +128,7 @@ impl LocalizedExplainer<'_> {
         told
     }
 
-    /// States the reference that a booking had at `when`.
+    /// Returns a sentence that names the booking reference at `when`. Reissuing a ticket changes the reference.
     fn state_reference(&self, booking: &Booking, when: EventTime) -> Option<String> {
         let mut follow_ups = self.history.sales.later.get(&booking.id).into_iter().flatten().rev();
         let replaced = follow_ups.find_map(|(at, _, follow_up)| match follow_up {

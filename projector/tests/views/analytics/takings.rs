@@ -1,4 +1,5 @@
-//! Revenue and how it was paid, in the manual's queries. Each test also checks that the export equals the views.
+//! Tests the manual's SQL queries for revenue and how it was paid. Each test also checks that the exported tables equal
+//! the SQL views.
 
 use serde_json::{Value, json};
 use usher_events::ids::Ticket;

@@ -14,7 +14,7 @@ use usher_opening::{Command, CommandResult, ExchangeRequest};
 use super::{Oracle, WriterInputs, amounts_of, ticket_types_of};
 use crate::history::opening_id;
 
-/// A request without seats or amounts.
+/// Builds an exchange request that names no hold, keeps no seats and states no amounts.
 pub(crate) fn bare_request(new_booking: BookingId, payment_reference: PaymentReference) -> ExchangeRequest {
     ExchangeRequest {
         new_booking,

@@ -51,7 +51,8 @@ impl Comparison<'_> {
         let purpose = self.options.table_purpose();
         // Every hall in the file gets a new standard, so leaving out a whole hall is the way to keep its prices.
         let may_omit_halls = purpose == Some(TablePurpose::NewStandard);
-        // A special event's file leaves out the ordinary programme, which has other prices.
+        // A file with one-off prices lists only a special event. So an existing showing counts as missing from it only
+        // if it has the prices of one of the file's rows.
         let may_belong_to_file = |old: &ScheduledShowing| {
             purpose != Some(TablePurpose::OneOff)
                 || lines.iter().any(|line| line.showing.prices == old.prices)
