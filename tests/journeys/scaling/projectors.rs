@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use serde_json::Value;
 use usher_events::ids::OpeningId;
 use usher_log::partition::partition_of;
 use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, until};
@@ -47,10 +48,13 @@ async fn schedule_opening_per_partition(roles: &RoleProcesses) -> Vec<ApiClient>
 async fn assert_joins_are_projected(openings: &[ApiClient]) {
     for doors in openings {
         let as_of = Visitor::new().join(doors).await.as_of();
+        let position: u64 = as_of.split_once('.').unwrap().1.parse().unwrap();
+        // The writer may append a record of its own after the join, so a view can be further than that.
+        let has_join = |view: &Value| view["position"].as_u64() >= Some(position) && view["behind"] == 0;
+
         until(&format!("all views to reach {as_of}"), async || {
-            let lag = doors.query("/views", OPERATOR_KEY).await;
-            lag.as_of() == as_of
-                && lag.body["views"].as_object().unwrap().values().all(|view| view["behind"] == 0)
+            let lag = doors.query("/views", OPERATOR_KEY).await.body;
+            lag["views"].as_object().unwrap().values().all(has_join).then_some(()).ok_or(lag)
         })
         .await;
     }
