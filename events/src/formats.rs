@@ -85,7 +85,11 @@ pub(crate) fn showing_needs_3(showing: &Showing) -> bool {
 }
 
 pub(crate) fn showing_needs_5(showing: &Showing) -> bool {
-    showing.shares_hall || showing.sale_ended
+    let texts = [&showing.film_code, &showing.age_rating, &showing.distributor, &showing.import_mark];
+    showing.shares_hall
+        || showing.sale_ended
+        || showing.price_basis.is_some()
+        || texts.iter().any(|text| text.is_some())
 }
 
 /// Policy fields that format 1 builds cannot read.

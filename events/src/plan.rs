@@ -16,7 +16,7 @@ use std::ops::Not;
 use serde::{Deserialize, Serialize};
 
 use crate::ids::{PlanName, SeatId, ShowingId};
-use crate::prices::{Prices, TicketType};
+use crate::prices::{PriceBasis, Prices, TicketType};
 use crate::text;
 use crate::time::{Timestamp, rfc3339};
 
@@ -330,6 +330,21 @@ pub struct Showing {
     /// Whether the sale has ended for good, also for staff. The showing occupies only its held and booked seats.
     #[serde(default, skip_serializing_if = "Not::not")]
     pub sale_ended: bool,
+    /// The film's code, such as KOBIS assigns.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub film_code: Option<String>,
+    /// The film's age rating, as fans should read it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub age_rating: Option<String>,
+    /// The film's distributor.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub distributor: Option<String>,
+    /// Why the showing has its prices. If nobody has stated that, only the amounts can tell.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub price_basis: Option<PriceBasis>,
+    /// What the last import remembered of the showing, to tell a corrected row from a change by staff.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub import_mark: Option<String>,
 }
 
 impl Plan {

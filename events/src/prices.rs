@@ -50,6 +50,19 @@ pub struct Prices {
     pub ticket_types: Vec<TicketType>,
 }
 
+/// Why a showing has its prices. A change of the standard prices or of a band goes by this, because amounts can coincide.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(example = "standard"))]
+pub enum PriceBasis {
+    /// They are its hall's standard prices.
+    Standard,
+    /// They were set for this showing alone.
+    Own,
+    /// They are those of the price band with this name.
+    Band(String),
+}
+
 impl Prices {
     /// Whether there are no prices and no ticket types.
     pub fn is_empty(&self) -> bool {

@@ -11,7 +11,7 @@ use super::CommandError;
 use super::api::{Api, HallList, MAX_CONCURRENT_REQUESTS};
 
 /// Returns whether `id` matches `pattern`, in which `*` stands for any text.
-fn matches(pattern: &str, id: &str) -> bool {
+pub(super) fn matches(pattern: &str, id: &str) -> bool {
     let Some((start, rest)) = pattern.split_once('*') else { return pattern == id };
     let (middle, end) = rest.rsplit_once('*').unwrap_or(("", rest));
     let Some(inner) = id.strip_prefix(start).and_then(|it| it.strip_suffix(end)) else { return false };

@@ -3,7 +3,7 @@
 use serde::Deserialize;
 use usher_events::ids::{PlanName, ShowingId};
 use usher_events::plan::Titles;
-use usher_events::prices::Prices;
+use usher_events::prices::{PriceBasis, Prices};
 use usher_events::time::{Timestamp, WrittenTime};
 use usher_opening::{ShowingChange, ShowingPatch};
 
@@ -66,6 +66,22 @@ macro_rules! with_showing_changes {
             /// True ends the sale for good, also at the box office. Bookings stay valid, and only their seats stay occupied.
             #[schema(value_type = bool, required = false)]
             sale_ended: Option<bool>,
+            /// The film's code; null removes it. So does a new `title`, unless this field is sent with it.
+            #[serde(default, deserialize_with = "deserialize_present")]
+            #[schema(value_type = Option<String>)]
+            film_code: Option<Option<String>>,
+            /// The film's age rating; null removes it. So does a new `title`, unless this field is sent with it.
+            #[serde(default, deserialize_with = "deserialize_present")]
+            #[schema(value_type = Option<String>)]
+            age_rating: Option<Option<String>>,
+            /// The film's distributor; null removes it. So does a new `title`, unless this field is sent with it.
+            #[serde(default, deserialize_with = "deserialize_present")]
+            #[schema(value_type = Option<String>)]
+            distributor: Option<Option<String>>,
+            /// Why the showing has its prices. New `prices` without it are no longer the standard or a band.
+            price_basis: Option<PriceBasis>,
+            /// Set by schedule imports, to recognise what staff change later. Leave it out of other changes.
+            import_mark: Option<String>,
             /// True refuses the change if a seat is held or booked.
             #[schema(value_type = bool, required = false)]
             only_if_unsold: Option<bool>,
@@ -88,6 +104,11 @@ macro_rules! with_showing_changes {
                     prices: self.prices.map(Prices::normalized),
                     shares_hall: self.shares_hall,
                     sale_ended: self.sale_ended,
+                    film_code: self.film_code,
+                    age_rating: self.age_rating,
+                    distributor: self.distributor,
+                    price_basis: self.price_basis,
+                    import_mark: self.import_mark,
                 };
                 ShowingChange { showing, patch, only_if_unsold: self.only_if_unsold == Some(true) }
             }

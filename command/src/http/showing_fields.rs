@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use usher_events::ids::{PlanName, ShowingId};
 use usher_events::plan::{Showing, Titles};
-use usher_events::prices::Prices;
+use usher_events::prices::{PriceBasis, Prices};
 use usher_events::time::{Timestamp, WrittenTime, rfc3339};
 
 /// Declares a struct with its own fields, followed by a showing's. `#[serde(flatten)]` would accept unknown fields, and
@@ -55,6 +55,20 @@ macro_rules! with_showing_fields {
             #[serde(default)]
             #[schema(required = false, example = false)]
             shares_hall: bool,
+            /// The film's code, such as KOBIS assigns. Reports count the showings with one code as one film.
+            #[schema(example = "20361234")]
+            film_code: Option<String>,
+            /// The film's age rating, as fans should read it. usher checks nobody's age.
+            #[schema(example = "15+")]
+            age_rating: Option<String>,
+            /// The film's distributor.
+            #[schema(example = "Lumen Pictures")]
+            distributor: Option<String>,
+            /// Why the showing has its prices. A rise changes only the showings that have the standard or a raised band.
+            price_basis: Option<PriceBasis>,
+            /// Set by schedule imports, to recognise what staff change later. Leave it out of other showings.
+            #[schema(example = json!(null))]
+            import_mark: Option<String>,
         }
 
         impl $name {
@@ -78,6 +92,11 @@ macro_rules! with_showing_fields {
                     cancelled: false,
                     shares_hall: self.shares_hall,
                     sale_ended: false,
+                    film_code: self.film_code,
+                    age_rating: self.age_rating,
+                    distributor: self.distributor,
+                    price_basis: self.price_basis,
+                    import_mark: self.import_mark,
                     released: Default::default(),
                 }
             }

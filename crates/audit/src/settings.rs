@@ -93,7 +93,7 @@ macro_rules! optional_rule {
 
 /// Implements [`Settings`] from rows of `field: unit kind rule`, where `-` stands for `None`.
 macro_rules! classify {
-    ($type:ident $(except $ignored:ident)? { $($field:ident: $unit:ident $kind:ident $rule:tt,)+ }) => {
+    ($type:ident $(except $($ignored:ident)+)? { $($field:ident: $unit:ident $kind:ident $rule:tt,)+ }) => {
         impl Settings for $type {
             const ALL: &'static [Setting] = &[$(Setting {
                 name: stringify!($field),
@@ -103,7 +103,7 @@ macro_rules! classify {
             }),+];
 
             fn values(&self) -> Vec<Value> {
-                let Self { $($ignored: _,)? $($field),+ } = self;
+                let Self { $($($ignored: _,)+)? $($field),+ } = self;
                 vec![$(json!($field)),+]
             }
         }
@@ -151,7 +151,7 @@ classify!(OpeningRescheduled except at {
     poster:    Text Notice   -,
 });
 
-classify!(Showing except showing {
+classify!(Showing except showing price_basis import_mark {
     starts_at:   Time   ShowingTime         -,
     ends_at:     Time   ShowingTime         -,
     cancelled:   Switch ShowingCancellation -,
@@ -166,6 +166,9 @@ classify!(Showing except showing {
     external_id: Text   Notice              -,
     shares_hall: Switch Notice              -,
     sale_ended:  Switch Schedule            -,
+    film_code:   Text   Notice              -,
+    age_rating:  Text   Notice              -,
+    distributor: Text   Notice              -,
 });
 
 /// Returns every setting of the policy, the schedule and a showing.

@@ -45,6 +45,10 @@ pub struct StatedHall {
     pub is_spare: bool,
     pub standard: Standard,
     pub blocks: Vec<Block>,
+    /// The `import_mark` of each of the hall's showings that has one. Fans do not need them, so the showings omit them.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[schema(required = false)]
+    pub import_marks: BTreeMap<String, String>,
 }
 
 /// An opening's seating plans by name.
@@ -238,6 +242,9 @@ pub fn stated_halls_with_sales(
             is_spare: hall.is_spare,
             standard,
             blocks: blocks_of(hall, &plans, seat_facts, inferred),
+            import_marks: BTreeMap::from_iter(
+                hall.showings.iter().filter_map(|it| Some((it.showing.to_string(), it.import_mark.clone()?))),
+            ),
         }
     };
 

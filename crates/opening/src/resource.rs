@@ -9,7 +9,7 @@ use usher_events::ids::{
 };
 use usher_events::plan::{Money, Showing, Titles};
 use usher_events::policy::Policy;
-use usher_events::prices::Prices;
+use usher_events::prices::{PriceBasis, Prices};
 use usher_events::states::{BookingState, HoldState, OpeningState};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_events::venues::VenueAccess;
@@ -71,6 +71,17 @@ pub struct ShowingDetails {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "schema", schema(required = false))]
     pub sale_ended: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schema(example = "20361234"))]
+    pub film_code: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schema(example = "15+"))]
+    pub age_rating: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schema(example = "Lumen Pictures"))]
+    pub distributor: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub price_basis: Option<PriceBasis>,
 }
 
 impl From<&Showing> for ShowingDetails {
@@ -89,6 +100,10 @@ impl From<&Showing> for ShowingDetails {
             prices,
             shares_hall,
             sale_ended,
+            film_code,
+            age_rating,
+            distributor,
+            price_basis,
             ..
         } = showing.clone();
         Self {
@@ -105,6 +120,10 @@ impl From<&Showing> for ShowingDetails {
             prices,
             shares_hall,
             sale_ended,
+            film_code,
+            age_rating,
+            distributor,
+            price_basis,
         }
     }
 }

@@ -9,9 +9,10 @@ mod time_zones;
 use serde::Serialize;
 use usher_events::calendar::is_fixed_offset;
 use usher_events::event::{HallChanged, SeatsBlocked, ShowingChanged};
+use usher_events::film::film_key;
 use usher_events::ids::{PlanName, ShowingId};
 use usher_events::plan::{Showing, Titles};
-use usher_events::prices::Prices;
+use usher_events::prices::{PriceBasis, Prices};
 use usher_events::time::Timestamp;
 use usher_events::venues::venue_key;
 
@@ -64,6 +65,21 @@ pub struct ShowingPatch {
     /// Whether the sale has ended for good.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sale_ended: Option<bool>,
+    /// The film's code; `Some(None)` removes it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub film_code: Option<Option<String>>,
+    /// The film's age rating; `Some(None)` removes it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub age_rating: Option<Option<String>>,
+    /// The film's distributor; `Some(None)` removes it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub distributor: Option<Option<String>>,
+    /// Why the showing has its prices.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub price_basis: Option<PriceBasis>,
+    /// What an import remembers of the showing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub import_mark: Option<String>,
 }
 
 impl ShowingPatch {
@@ -71,6 +87,12 @@ impl ShowingPatch {
     fn apply(self, before: Showing) -> Showing {
         let starts_at = self.starts_at.unwrap_or(before.starts_at);
         let moved = |end: Timestamp| Timestamp(end.0.saturating_add(starts_at.ms_since(before.starts_at)));
+        let price_basis = self.price_basis_after(&before);
+
+        // Another film must not be sold under this one's rating, or be counted for its distributor.
+        let is_same_film = self.title.as_ref().is_none_or(|title| film_key(title) == film_key(&before.title));
+        let of_same_film = |detail: Option<String>| detail.filter(|_| is_same_film);
+
         Showing {
             title: self.title.unwrap_or(before.title),
             titles: self.titles.unwrap_or(before.titles),
@@ -84,8 +106,24 @@ impl ShowingPatch {
             prices: self.prices.unwrap_or(before.prices),
             shares_hall: self.shares_hall.unwrap_or(before.shares_hall),
             sale_ended: self.sale_ended.unwrap_or(before.sale_ended),
+            film_code: self.film_code.unwrap_or(of_same_film(before.film_code)),
+            age_rating: self.age_rating.unwrap_or(of_same_film(before.age_rating)),
+            distributor: self.distributor.unwrap_or(of_same_film(before.distributor)),
+            price_basis,
+            import_mark: self.import_mark.or(before.import_mark),
             ..before
         }
+    }
+
+    /// Prices that come without a basis are the showing's own. One that never had a basis gets none, because recording
+    /// it would end a rollback to 0.9.0.
+    fn price_basis_after(&self, before: &Showing) -> Option<PriceBasis> {
+        let recorded = before.price_basis.clone();
+        self.price_basis.clone().or(match self.prices.as_ref().filter(|prices| **prices != before.prices) {
+            None => recorded,
+            Some(prices) if prices.is_empty() => None,
+            Some(_) => recorded.and(Some(PriceBasis::Own)),
+        })
     }
 }
 

@@ -52,6 +52,11 @@ pub fn showing(showing: ShowingId, title: &str, starts_at: Timestamp, plan: Plan
         venue: None,
         shares_hall: false,
         sale_ended: false,
+        film_code: None,
+        age_rating: None,
+        distributor: None,
+        price_basis: None,
+        import_mark: None,
     }
 }
 

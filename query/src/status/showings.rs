@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 use usher_events::halls::ShownNames;
 use usher_events::ids::{Hash, OpeningId, PlanName, SeatId, ShowingId};
 use usher_events::plan::{Showing, Titles};
-use usher_events::prices::Prices;
+use usher_events::prices::{PriceBasis, Prices};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::problem::Problem;
 use usher_log::Partition;
@@ -90,6 +90,21 @@ pub(crate) struct ShowingDocument {
     #[serde(skip_serializing_if = "Prices::is_empty")]
     #[schema(required = false)]
     prices: Prices,
+    /// Why the showing has its prices, if that was stated.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    price_basis: Option<PriceBasis>,
+    /// The film's code, if known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "20361234")]
+    film_code: Option<String>,
+    /// The film's age rating, if known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "15+")]
+    age_rating: Option<String>,
+    /// The film's distributor, if known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Lumen Pictures")]
+    distributor: Option<String>,
 }
 
 impl ShowingDocument {
@@ -115,6 +130,10 @@ impl ShowingDocument {
             region: showing.region.clone(),
             external_id: showing.external_id.clone(),
             prices: showing.prices.clone(),
+            price_basis: showing.price_basis.clone(),
+            film_code: showing.film_code.clone(),
+            age_rating: showing.age_rating.clone(),
+            distributor: showing.distributor.clone(),
         }
     }
 }

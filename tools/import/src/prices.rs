@@ -42,7 +42,7 @@ pub use super::halls::HallMapping;
 use super::sheet;
 
 /// Hints for parsing an ambiguous price table.
-#[derive(Debug, Default, clap::Args)]
+#[derive(Debug, Clone, Default, clap::Args)]
 pub struct PriceHints {
     /// Currency of the price table, if neither the table nor the plan specifies one.
     #[arg(long, value_name = "CODE", requires = "prices")]

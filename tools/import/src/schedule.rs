@@ -6,10 +6,12 @@
 
 pub mod blocks;
 mod cells;
+pub mod chain;
 mod changes;
 mod columns;
 mod draft_facts;
 mod facts;
+mod films;
 mod halls;
 mod headings;
 mod implied;
@@ -43,13 +45,14 @@ use usher_events::calendar::business_day_at;
 use usher_events::halls::ASSUMED_LENGTH_MS;
 use usher_events::limits::MAX_SHOWINGS;
 use usher_events::plan::Titles;
-use usher_events::prices::Prices;
+use usher_events::prices::{PriceBasis, Prices};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_halls::StatedHall;
 
 use self::changes::Comparison;
 use self::columns::Columns;
 use self::draft_facts::InheritedFacts;
+pub use self::films::KnownFilm;
 use self::headings::known_headings;
 pub use self::inputs::ImportFiles;
 pub use self::opening::{ImportTarget, OpeningContent, ScheduleError};
@@ -101,6 +104,9 @@ pub struct Programme {
     /// The other openings, including closed ones but no rehearsals. A showing may not overlap one of theirs.
     #[serde(default)]
     other_openings: Vec<OtherOpening>,
+    /// The films that are on, as `GET /v1/films` lists them. A row gets the code and titles of the one that it names.
+    #[serde(default)]
+    films: Vec<KnownFilm>,
     /// True for a load test, whose showings occupy no hall.
     #[serde(default)]
     rehearsal: bool,
@@ -231,6 +237,17 @@ pub struct ScheduledShowing {
     /// True if its sale has ended for good, so that it occupies only its booked and held seats.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     sale_ended: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    film_code: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    age_rating: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    distributor: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    price_basis: Option<PriceBasis>,
+    /// Defaults to the one in its hall's `stated`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    import_mark: Option<String>,
 }
 
 impl ScheduledShowing {
@@ -378,7 +395,7 @@ impl ScheduleCheck {
         now: Timestamp,
     ) -> Result<Self, Vec<ImportError>> {
         let FileEntries { entries, ignored_lines, ignored_columns } =
-            FileEntries::read(sheet, options, programme)?;
+            FileEntries::read(sheet, options, programme, MAX_SHOWINGS)?;
         let today = times::wall_clock(now, options.time_zone.as_deref());
         let times = times::local_times(&entries, options, today.year())?;
         Ok(Self {
@@ -401,14 +418,16 @@ impl FileEntries {
         sheet: &Sheet,
         options: &ScheduleOptions,
         programme: &Programme,
+        max_showings: usize,
     ) -> Result<Self, Vec<ImportError>> {
-        let table = read_rows(sheet).map_err(|error| vec![error])?;
+        let table = read_rows(sheet, max_showings).map_err(|error| vec![error])?;
         let columns = Columns::find(&table, options, programme)?;
         let only_date = implied::date(&columns, options).map_err(|error| vec![error])?;
         let mut skipped = SkippedLines::new(&columns, programme, options);
-        let mut entries = rows::read(&columns, options.empty_cells, only_date, &mut skipped)?;
+        let mut entries = rows::read(&columns, options.empty_cells, only_date, &mut skipped, max_showings)?;
         let ignored_lines = skipped.finish(entries.is_empty())?;
         programme.identify_venues(&mut entries);
+        films::identify(&mut entries, programme)?;
         implied::fill_halls(&mut entries, &columns, programme, options).map_err(|error| vec![error])?;
         implied::fill_venues(&mut entries, programme);
         Ok(Self { entries, ignored_lines, ignored_columns: columns.ignored })
@@ -422,12 +441,12 @@ fn open_table(file: &[u8], decoding: Decoding, options: &ScheduleOptions) -> Res
     sheet::open(file, options.schedule_sheet.as_deref(), MappingField::ScheduleSheet, decoding)
 }
 
-fn read_rows(sheet: &Sheet) -> Result<Vec<sheet::Row>, ImportError> {
+fn read_rows(sheet: &Sheet, max_showings: usize) -> Result<Vec<sheet::Row>, ImportError> {
     let (_, rows) = sheet.with_ascii_alphanumerics().rows(MAX_COLUMNS, |row| known_headings(row) >= 2)?;
     // Allow extra rows for titles and repeated headings. The exact limit is checked later, when the opening's
     // existing showings are counted too.
-    if rows.len() > 2 * MAX_SHOWINGS {
-        return Err(ImportError::new(Cause::TooManyShowings, &[&(rows.len() - 1), &MAX_SHOWINGS]));
+    if rows.len() > 2 * max_showings {
+        return Err(ImportError::new(Cause::TooManyShowings, &[&(rows.len() - 1), &max_showings]));
     }
     if rows.len() < 2 {
         return Err(ImportError::new(Cause::NotASchedule, &[]));

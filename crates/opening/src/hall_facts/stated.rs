@@ -10,6 +10,7 @@ use usher_events::halls::{
 };
 use usher_events::ids::{PlanName, SeatId};
 use usher_events::plan::Showing;
+use usher_events::prices::PriceBasis;
 use usher_events::venues::venue_key;
 
 use crate::indexes::{SeatIndex, ShowingIndex};
@@ -99,6 +100,7 @@ impl StatedHalls {
         if let Some(standard) = StandardPrices::on(self.prices_for(&showing.plan, &showing.venue, halls), day)
         {
             showing.prices.clone_from(&standard.prices);
+            showing.price_basis = Some(PriceBasis::Standard);
         }
     }
 

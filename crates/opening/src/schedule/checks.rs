@@ -6,6 +6,7 @@ use usher_events::event::Beacon;
 use usher_events::limits::{MAX_SHOWINGS, MAX_TEXT_CHARS};
 use usher_events::plan::{Plan, Showing, Titles};
 use usher_events::policy::{Join, Policy};
+use usher_events::prices::PriceBasis;
 use usher_events::text;
 use usher_events::time::Timestamp;
 
@@ -48,10 +49,20 @@ pub(crate) fn check_showing(path: &str, showing: &Showing) -> Result<(), Refusal
             return Err(Refusal::invalid(field("ends_at"), "must be after `starts_at`"));
         }
     }
-    let mut places =
-        [("venue", &showing.venue), ("region", &showing.region), ("external_id", &showing.external_id)]
-            .into_iter();
-    places.try_for_each(|(name, text)| text.as_ref().map_or(Ok(()), |text| check_text(&field(name), text)))
+    if let Some(PriceBasis::Band(band)) = &showing.price_basis {
+        check_text(&field("price_basis.band"), band)?;
+    }
+
+    let texts = [
+        ("venue", &showing.venue),
+        ("region", &showing.region),
+        ("external_id", &showing.external_id),
+        ("film_code", &showing.film_code),
+        ("age_rating", &showing.age_rating),
+        ("distributor", &showing.distributor),
+        ("import_mark", &showing.import_mark),
+    ];
+    texts.into_iter().try_for_each(|(name, text)| text.iter().try_for_each(|it| check_text(&field(name), it)))
 }
 
 /// Requires an HTTPS URL, because pages load images only over HTTPS.

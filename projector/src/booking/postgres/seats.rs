@@ -97,6 +97,11 @@ fn showing_columns<'r, R>(rows: &'r [R], split: fn(&'r R) -> (&'r OpeningId, &'r
         .with("external_id", |row| showing(row).external_id.as_deref())
         .with("shares_hall", |row| showing(row).shares_hall)
         .with("sale_ended", |row| showing(row).sale_ended)
+        .with("film_code", |row| showing(row).film_code.as_deref())
+        .with("age_rating", |row| showing(row).age_rating.as_deref())
+        .with("distributor", |row| showing(row).distributor.as_deref())
+        .with("price_basis", |row| Json(&showing(row).price_basis))
+        .with("import_mark", |row| showing(row).import_mark.as_deref())
 }
 
 /// Upserts the seats `$3` of the showings (`$1`, `$2`), and updates the versions and counts of the showings

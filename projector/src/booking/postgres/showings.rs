@@ -19,7 +19,8 @@ macro_rules! showings_from {
             concat!(
                 "SELECT true AS found, showing, title, titles::text AS titles, starts_at, time_zone, plan, cancelled, rank,
                         released::text AS released, ends_at, venue, region, external_id, prices::text AS prices,
-                        shares_hall, sale_ended
+                        shares_hall, sale_ended, film_code, age_rating, distributor, price_basis::text AS price_basis,
+                        import_mark
                  FROM ",
                 $source
             )
@@ -69,5 +70,10 @@ fn showing_from_row(row: &PgRow) -> Result<Showing, sqlx::Error> {
         prices: json_or_default(row, "prices")?,
         shares_hall: row.try_get("shares_hall")?,
         sale_ended: row.try_get("sale_ended")?,
+        film_code: row.try_get("film_code")?,
+        age_rating: row.try_get("age_rating")?,
+        distributor: row.try_get("distributor")?,
+        price_basis: json_or_default(row, "price_basis")?,
+        import_mark: row.try_get("import_mark")?,
     })
 }

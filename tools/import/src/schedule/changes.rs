@@ -15,8 +15,9 @@ use jiff::civil::Date;
 use usher_events::calendar::is_fixed_offset;
 use usher_events::time::Timestamp;
 
+use super::films::{apply_film, is_same_film, is_same_film_in_any_format};
 use super::halls::{BandNames, Halls, Location, Room};
-use super::names::{ShownPlaces, hall_key, name_key, shortened, tidy, unique_id};
+use super::names::{ShownPlaces, hall_key, name_key, shortened, unique_id};
 use super::rows::Entry;
 use super::running_times::RunningTimes;
 use super::size::{MAX_SHOWINGS_MB, ResultSize};
@@ -318,12 +319,17 @@ impl<'a> Comparison<'a> {
             time_zone: Some(zone.clone()),
             plan: location.plan.clone(),
             venue: None,
-            region: region.cloned(),
+            region: entry.region.as_ref().or(region).cloned(),
             prices: Default::default(),
             band: None,
             cancelled: false,
             shares_hall: false,
             sale_ended: false,
+            film_code: entry.film_code.clone(),
+            age_rating: entry.age_rating.clone(),
+            distributor: entry.distributor.clone(),
+            price_basis: None,
+            import_mark: None,
         }
     }
 }
@@ -342,18 +348,10 @@ fn is_same_minute(one: Timestamp, other: Timestamp) -> bool {
 /// another film does not inherit the end.
 fn with_row(mut showing: ScheduledShowing, row: &Placed<'_>) -> ScheduledShowing {
     let Placed { entry, location, starts_at, ends_at, .. } = row;
-    let title = tidy(&showing.title);
-    if !is_same_film(&showing, entry) {
-        if ends_at.is_none() && !is_same_film_in_any_format(&showing, entry) {
-            showing.ends_at = None;
-        }
-        (showing.title, showing.titles) = (entry.title.clone(), entry.titles.clone());
-    } else if !entry.titles.is_empty() || title.to_lowercase() == entry.title.to_lowercase() {
-        if title != entry.title {
-            showing.title.clone_from(&entry.title);
-        }
-        showing.titles.extend(entry.titles.clone());
+    if ends_at.is_none() && !is_same_film(&showing, entry) && !is_same_film_in_any_format(&showing, entry) {
+        showing.ends_at = None;
     }
+    apply_film(&mut showing, entry);
 
     if !is_same_minute(showing.starts_at, *starts_at) {
         showing.ends_at = showing.ends_at.map(|end| Timestamp(end.0 + starts_at.ms_since(showing.starts_at)));
@@ -369,27 +367,13 @@ fn with_row(mut showing: ScheduledShowing, row: &Placed<'_>) -> ScheduledShowing
     showing
 }
 
-fn is_same_film(showing: &ScheduledShowing, entry: &Entry) -> bool {
-    let is_in_entry = |title: &String| {
-        entry
-            .titles
-            .values()
-            .chain([&entry.title])
-            .any(|other| other.to_lowercase() == tidy(title).to_lowercase())
-    };
-    showing.titles.values().chain([&showing.title]).any(is_in_entry)
-}
-
-fn is_same_film_in_any_format(showing: &ScheduledShowing, entry: &Entry) -> bool {
-    let films =
-        Vec::from_iter(entry.titles.values().chain([&entry.title]).map(|title| entry.without_format(title)));
-    showing.titles.values().chain([&showing.title]).any(|title| films.contains(&entry.without_format(title)))
-}
-
 fn changed_fields(old: &ScheduledShowing, new: &ScheduledShowing, is_draft: bool) -> Vec<&'static str> {
     let fields = [
         ("title", old.title != new.title),
         ("titles", old.titles != new.titles),
+        ("film_code", old.film_code != new.film_code),
+        ("age_rating", old.age_rating != new.age_rating),
+        ("distributor", old.distributor != new.distributor),
         ("starts_at", old.starts_at != new.starts_at),
         ("ends_at", old.ends_at != new.ends_at),
         ("venue", old.venue != new.venue),

@@ -55,6 +55,11 @@ fn as_published(draft: &ScheduledShowing) -> Option<Showing> {
         external_id: None,
         shares_hall: draft.shares_hall,
         sale_ended: false,
+        film_code: draft.film_code.clone(),
+        age_rating: draft.age_rating.clone(),
+        distributor: draft.distributor.clone(),
+        price_basis: draft.price_basis.clone(),
+        import_mark: draft.import_mark.clone(),
     })
 }
 

@@ -1,11 +1,15 @@
 //! Reads the files that `usher schedule import` is given: the schedule, halls and a price table.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::convert::Infallible;
 use std::path::{Path, PathBuf};
+use std::str::FromStr;
+use std::sync::Arc;
 
 use usher_events::plan::{Category, Plan};
 use usher_events::prices::Prices;
 
+use super::chain::VenueRows;
 use super::size::check_name_lengths;
 use super::{Hall, ScheduleError, ScheduleOptions, preview};
 use crate::CheckError;
@@ -14,13 +18,16 @@ use crate::files::{ImportError, ImportResult};
 use crate::prices::{PriceHints, TableMapping};
 
 /// The files of `usher schedule import`.
-#[derive(Debug, clap::Args)]
+#[derive(Debug, Clone, clap::Args)]
 pub struct ImportFiles {
     /// Schedule (CSV or xlsx), with each showing's film, hall, date and start.
     pub(super) file: PathBuf,
+    /// The rows to import, if they are a part of `file` that has been read already.
+    #[arg(skip)]
+    pub(super) rows: Option<Arc<VenueRows>>,
     /// Add a hall from a plan file, unless the opening already has it. NAME defaults to the file's name. Repeatable.
     #[arg(long = "hall", value_name = "[[VENUE/]NAME=]FILE")]
-    pub(super) halls: Vec<String>,
+    pub(super) halls: Vec<HallFile>,
     /// Price table for all halls: the standard prices, and those of the schedule's bands. Say what it is for with
     /// --new-standard, --one-off-prices or --bands-only.
     #[arg(long, value_name = "FILE")]
@@ -40,11 +47,25 @@ pub(super) fn read_file(file: &Path) -> Result<Vec<u8>, ScheduleError> {
     })
 }
 
-/// Splits `NAME=FILE`, unless the whole text names a file.
-fn named_file(argument: &str) -> (Option<&str>, &Path) {
-    match argument.split_once('=').filter(|_| !Path::new(argument).exists()) {
-        Some((name, file)) => (Some(name), Path::new(file)),
-        None => (None, Path::new(argument)),
+/// A plan file, and the hall that it is for.
+#[derive(Debug, Clone)]
+pub(super) struct HallFile {
+    pub(super) venue: Option<String>,
+    /// Defaults to the name in the file, or else the file's own.
+    pub(super) name: Option<String>,
+    pub(super) path: PathBuf,
+}
+
+impl FromStr for HallFile {
+    type Err = Infallible;
+
+    /// Splits `VENUE/NAME=FILE`, unless the whole text names a file.
+    fn from_str(argument: &str) -> Result<Self, Infallible> {
+        let Some((name, path)) = argument.split_once('=').filter(|_| !Path::new(argument).exists()) else {
+            return Ok(Self { venue: None, name: None, path: argument.into() });
+        };
+        let (venue, name) = name.split_once('/').map_or((None, name), |(venue, name)| (Some(venue), name));
+        Ok(Self { venue: venue.map(str::to_owned), name: Some(name.to_owned()), path: path.into() })
     }
 }
 
@@ -74,24 +95,23 @@ impl EncodingNotes {
     }
 }
 
-/// Reads the hall of a `--hall` argument, and returns it with its venue.
-pub(super) fn read_hall<'a>(
-    argument: &'a str,
+pub(super) fn read_hall(
+    HallFile { venue, name, path }: &HallFile,
     mapping: &TableMapping,
     encodings: &mut EncodingNotes,
-) -> Result<(Option<&'a str>, Plan), ScheduleError> {
-    let (name, file) = named_file(argument);
+) -> Result<Plan, ScheduleError> {
     let mut mapping = mapping.clone();
-    let stem = file.file_stem().map(|stem| stem.to_string_lossy().into_owned());
+    let stem = path.file_stem().map(|stem| stem.to_string_lossy().into_owned());
     mapping.hall.hall_name = mapping.hall.hall_name.or(stem);
-    let mut result = ImportResult::read(&read_file(file)?, None, &PriceHints::default(), &mapping);
-    let mut plan = encodings.valid_plan(&mut result, file)?;
-    check_name_lengths([name.unwrap_or(&plan.seating.name)])
+    let mut result = ImportResult::read(&read_file(path)?, None, &PriceHints::default(), &mapping);
+    let mut plan = encodings.valid_plan(&mut result, path)?;
+
+    if let Some(name) = name {
+        plan.seating.name.clone_from(name);
+    }
+    check_name_lengths(venue.iter().chain([&plan.seating.name]).map(String::as_str))
         .map_err(|error| ScheduleError::Invalid(format!("--hall: {error}")))?;
-    let Some(name) = name else { return Ok((None, plan)) };
-    let (venue, name) = name.split_once('/').map_or((None, name), |(venue, name)| (Some(venue), name));
-    name.clone_into(&mut plan.seating.name);
-    Ok((venue, plan))
+    Ok(plan)
 }
 
 pub(super) fn set_prices(plan: &mut Plan, prices: Prices) {

@@ -19,7 +19,8 @@ use super::prepared_halls::{PreparedHalls, ScheduledHalls};
 use super::requests::{PlannedRequest, new_showing_body, patch_body};
 use super::rows::Entry;
 use super::{
-    Change, FileEntries, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates, open_table, preview,
+    Change, FileEntries, KnownFilm, MAX_SHOWINGS, ScheduleCheck, ScheduledShowing, TemplateLanguage,
+    Templates, open_table, preview,
 };
 use crate::prices::TableMapping;
 
@@ -79,6 +80,8 @@ pub struct ImportContext {
     pub region: Option<String>,
     /// The new names of the server's venues, by id.
     pub venue_names: BTreeMap<String, String>,
+    /// The films that are on at any venue.
+    pub films: Vec<KnownFilm>,
 }
 
 /// An import with its warnings and, for a published opening, its requests.
@@ -87,6 +90,8 @@ pub struct PlannedImport {
     pub import: ScheduleImport,
     /// Each warning with its remedy, for a terminal.
     pub warnings: Vec<String>,
+    /// The notes, which the preview has too.
+    pub notes: Vec<String>,
     pub requests: Vec<PlannedRequest>,
 }
 
@@ -105,13 +110,14 @@ impl ImportContext {
         files: &'a ImportFiles,
         now: Timestamp,
     ) -> Result<PreparedImport<'a>, ScheduleError> {
-        let schedule = read_file(&files.file)?;
+        let schedule = if files.rows.is_some() { Vec::new() } else { read_file(&files.file)? };
         let (mut halls, bookings) = match target {
             ImportTarget::Draft => (PreparedHalls::draft(content, now), BTreeMap::new()),
             ImportTarget::Published(bookings) => (PreparedHalls::published(content, self.stated), bookings),
         };
         halls.programme.bookings = bookings;
         halls.programme.closes_at = self.closes_at;
+        halls.programme.films = self.films;
 
         // The server's names are newer than those of an earlier opening.
         let earlier_halls = self.earlier.iter().flat_map(|earlier| &earlier.stated);
@@ -162,9 +168,13 @@ pub struct PreparedImport<'a> {
 impl<'a> PreparedImport<'a> {
     /// Returns the schedule's rows, or none if it has errors, which [`Self::check`] reports.
     fn entries(&self) -> Vec<Entry> {
+        if let Some(rows) = &self.files.rows {
+            return rows.entries.clone();
+        }
         let options = &self.files.options;
         let sheet = open_table(&self.schedule, self.mapping.decoding, options).ok();
-        let listed = sheet.and_then(|sheet| FileEntries::read(&sheet, options, &self.halls.programme).ok());
+        let listed = sheet
+            .and_then(|sheet| FileEntries::read(&sheet, options, &self.halls.programme, MAX_SHOWINGS).ok());
         listed.map(|it| it.entries).unwrap_or_default()
     }
 
@@ -198,8 +208,10 @@ impl<'a> PreparedImport<'a> {
         halls.programme.name_venues();
         halls.read_table(files, &mapping)?;
 
-        let mut check =
-            ScheduleCheck::new(&schedule, mapping.decoding, &files.options, &halls.programme, now);
+        let mut check = match &files.rows {
+            Some(rows) => rows.check(&files.options, &halls.programme, now),
+            None => ScheduleCheck::new(&schedule, mapping.decoding, &files.options, &halls.programme, now),
+        };
         halls.encodings.add(&files.file, check.schedule_encoding.as_ref());
         halls.check_table(&check)?;
         if !check.faults.is_empty() {
@@ -221,7 +233,7 @@ impl<'a> PreparedImport<'a> {
         let mut warnings = std::mem::take(&mut halls.warnings);
         warnings.extend(check.warnings.iter().map(preview::warning));
 
-        let (plans, facts) = halls.take_plans(&mut check, now);
+        let (plans, mut facts) = halls.take_plans(&mut check, now);
         let is_draft = halls.programme.is_file;
         let kept_prices =
             if is_draft { keep_prices(&halls.programme, &plans, &mut check) } else { Vec::new() };
@@ -232,9 +244,14 @@ impl<'a> PreparedImport<'a> {
             }
         }
 
+        if !is_draft {
+            requests.extend(PlannedRequest::state_inherited(std::mem::take(&mut facts)));
+            requests.sort_by_key(|request| request.stage);
+        }
+
         let mut import = ScheduleImport::new(preview, check, plans, facts);
         import.changed_showings.extend(kept_prices);
-        let mut planned = PlannedImport { import, warnings, requests };
+        let mut planned = PlannedImport { import, warnings, notes: halls.notes, requests };
         if !planned.is_empty() {
             planned.import.preview.insert_str(0, &summary);
         }

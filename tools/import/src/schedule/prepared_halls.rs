@@ -18,7 +18,7 @@ use super::blocks;
 use super::draft_facts::draft_halls;
 use super::facts::Facts;
 use super::halls::{VenuesInFile, venue_key};
-use super::inputs::{EncodingNotes, ImportFiles, SharedPrices, read_hall, set_prices};
+use super::inputs::{EncodingNotes, HallFile, ImportFiles, SharedPrices, read_hall, set_prices};
 use super::names::{hall_key, hall_slug, name_key, shortened, stated_name_keys, unique_id};
 use super::next_opening::{EarlierHall, EarlierOpening, add_layout_blocks, match_blocks};
 use super::options::TablePurpose;
@@ -120,12 +120,12 @@ impl PreparedHalls {
     /// Adds the halls of `--hall` that the opening lacks.
     pub(super) fn add_files(
         &mut self,
-        arguments: &[String],
+        files: &[HallFile],
         mapping: &TableMapping,
     ) -> Result<(), ScheduleError> {
-        for argument in arguments {
-            let (venue, plan) = read_hall(argument, mapping, &mut self.encodings)?;
-            let venue = venue.map(|name| self.programme.venue_id(name).to_owned());
+        for file in files {
+            let plan = read_hall(file, mapping, &mut self.encodings)?;
+            let venue = file.venue.as_ref().map(|name| self.programme.venue_id(name).to_owned());
             let venue = venue.as_deref();
             let name = sanitize(&plan.seating.name);
             // An interrupted import leaves a spare plan, which does not know its venue.

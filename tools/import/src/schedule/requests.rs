@@ -62,6 +62,11 @@ impl PlannedRequest {
         (!facts.is_empty()).then(|| Self::patch(stage, "/halls", facts.append_to(Map::new())))
     }
 
+    /// States what a hall that joins a published opening brings along from another one.
+    pub(super) fn state_inherited(facts: Facts) -> Option<Self> {
+        Self::state(Stage::InferredBlocks, facts)
+    }
+
     fn add_plan(plan: &str) -> Self {
         Self {
             stage: Stage::Plans as u8,
@@ -176,9 +181,14 @@ pub(super) fn patch_body(line: &ScheduleLine) -> Map<String, Value> {
     };
     // An omitted end would move with the start.
     let end = (line.fields.contains(&"starts_at") && !line.fields.contains(&"ends_at")).then_some(&"ends_at");
+    // The writer removes the details that do not come with a new title.
+    let film = ["film_code", "age_rating", "distributor"]
+        .iter()
+        .filter(|it| line.fields.contains(&"title") && !line.fields.contains(it));
 
     line.fields
         .iter()
+        .chain(film)
         .chain(end.filter(|_| line.showing.ends_at.is_some()))
         .map(|&field| (field.to_owned(), values.remove(field).unwrap_or_else(|| empty(field))))
         .collect()

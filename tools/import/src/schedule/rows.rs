@@ -11,7 +11,7 @@ use super::headings::{Role, excluded_starts, is_format};
 use super::names::{name_key, tidy};
 use super::skipped::SkippedLines;
 use super::times::DAY_START_MINUTES;
-use super::{EmptyCells, MAX_SHOWINGS, question};
+use super::{EmptyCells, question};
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingField};
 use crate::prices::heading::words;
@@ -23,13 +23,18 @@ const DITTO_MARKS: [&str; 6] = ["\"", "〃", "″", "”", "ditto", "상동"];
 const TITLE_ROLES: [Role; 4] = [Role::Film, Role::KoreanTitle, Role::EnglishTitle, Role::TranslatedTitle];
 
 /// One showing as the file describes it.
+#[derive(Clone)]
 pub(super) struct Entry {
     pub(super) line: usize,
     pub(super) title: String,
     pub(super) titles: Titles,
     /// The words of the format columns, which are added to the titles once all rows are read.
     formats: Vec<String>,
+    pub(super) film_code: Option<String>,
+    pub(super) age_rating: Option<String>,
+    pub(super) distributor: Option<String>,
     pub(super) venue: Option<String>,
+    pub(super) region: Option<String>,
     /// Empty if the file has no hall column.
     pub(super) hall: String,
     /// The price band's name. `None` if the file has no band column, and empty for the standard prices.
@@ -75,6 +80,7 @@ pub(super) fn read<'a>(
     empty_cells: Option<EmptyCells>,
     only_date: &'a str,
     skipped: &mut SkippedLines<'_>,
+    max_showings: usize,
 ) -> Result<Vec<Entry>, Vec<ImportError>> {
     let (above, formats) = Default::default();
     let mut reader = RowReader { columns, empty_cells, only_date, above, formats, interruption: None };
@@ -97,9 +103,9 @@ pub(super) fn read<'a>(
             Err(error) if !error.candidates.is_empty() => return Err(vec![error.at_line(row.line)]),
             Err(error) => errors.push(error.at_line(row.line)),
         }
-        if entries.len() > 2 * MAX_SHOWINGS {
+        if entries.len() > 2 * max_showings {
             let count = format!("{}+", entries.len());
-            return Err(vec![ImportError::new(Cause::TooManyShowings, &[&count, &MAX_SHOWINGS])]);
+            return Err(vec![ImportError::new(Cause::TooManyShowings, &[&count, &max_showings])]);
         }
     }
 
@@ -364,6 +370,10 @@ impl<'a> RowReader<'a> {
             formats: formats.map(|cell| checked_name(cell)).collect::<Result<_, _>>()?,
             is_timestamp: start.date.is_some() || time_in_date.is_some(),
             may_lack_pm: false,
+            film_code: None,
+            age_rating: None,
+            distributor: None,
+            region: None,
             venue: Some(self.name(Role::Venue)?).filter(|venue| !venue.is_empty()),
             hall,
             band: self.columns.has(Role::Band).then(|| self.name(Role::Band)).transpose()?,

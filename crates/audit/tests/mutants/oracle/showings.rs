@@ -24,6 +24,11 @@ fn patch_to(showing: Showing) -> ShowingPatch {
         prices: Some(showing.prices),
         shares_hall: Some(showing.shares_hall),
         sale_ended: Some(showing.sale_ended),
+        film_code: Some(showing.film_code),
+        age_rating: Some(showing.age_rating),
+        distributor: Some(showing.distributor),
+        price_basis: showing.price_basis,
+        import_mark: showing.import_mark,
     }
 }
 
