@@ -1,8 +1,9 @@
-//! `usher schedule`: imports a schedule file into an opening's JSON file, or into a published opening through the API,
+//! `usher schedule`: publishes a chain's schedule, imports one into an opening's JSON file or into a published opening,
 //! writes templates for it, and changes standard prices.
 
 mod api;
 mod halls_from;
+mod publish;
 mod reprice;
 
 use std::collections::BTreeMap;
@@ -21,7 +22,6 @@ use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_events::venues::name_key;
 use usher_import::schedule::blocks::BlockChoice;
-use usher_import::schedule::next_opening::EarlierOpening;
 use usher_import::schedule::opening::{ImportContext, PlannedImport};
 use usher_import::schedule::template::limits::{TemplateError, check_time_zone};
 use usher_import::schedule::{ImportFiles, ImportTarget, OpeningContent, ScheduleError, TemplateLanguage};
@@ -31,6 +31,7 @@ use usher_text::terminal::{fail, print};
 use usher_text::text_file;
 
 use self::api::{Api, ListedVenue, PublishedOpening};
+use self::publish::PublishArgs;
 use self::reprice::RepriceArgs;
 
 /// A larger draft is written without indentation, because a request to publish it may have at most 16 MiB.
@@ -38,6 +39,12 @@ const MAX_INDENTED_DRAFT_BYTES: usize = 15 * 1024 * 1024;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum ScheduleCommand {
+    /// Preview a chain's schedule, and publish an opening for each of its venues with --apply (see docs/run/chain.md).
+    ///
+    /// Each opening takes its halls, rules, standard prices and broken seats from its venue's latest earlier week.
+    /// Running the command again finishes the week, and applies corrected rows as an import does. The operator key
+    /// comes from the settings, e.g. USHER_AUTH__OPERATOR_KEY.
+    Publish(Box<PublishArgs>),
     /// Preview the showings that a schedule adds or changes, and import them with --apply (see docs/run/import.md).
     ///
     /// Importing the same file again changes nothing. A showing is cancelled only with --remove-omitted, and only if
@@ -153,12 +160,27 @@ enum CommandError {
     Closed(OpeningId),
     #[error("{0}\nThe openings before it have the new prices: {1}.")]
     RepricedInPart(Box<Self>, String),
+    #[error(transparent)]
+    Publish(#[from] publish::PublishError),
+}
+
+impl CommandError {
+    /// Whether usher refused one request, and may well accept those for other openings.
+    fn is_refusal(&self) -> bool {
+        match self {
+            Self::HallInUse(_) | Self::JustSold(_) => true,
+            Self::Refused(_, status, _) => status.is_client_error(),
+            Self::NotApplied(cause) | Self::Interrupted(cause) => cause.is_refusal(),
+            _ => false,
+        }
+    }
 }
 
 impl ScheduleCommand {
     pub(crate) async fn run(self, config: Config) -> ExitCode {
         let key = config.auth.operator_key;
         let result = match self {
+            Self::Publish(args) => publish::run(key, &args).await,
             Self::Import(args) => match &args.opening.draft {
                 Some(draft) => import_into_draft(key, draft, &args).await,
                 None => import_into_published(key, &args).await,
@@ -261,11 +283,13 @@ async fn import_into_draft(
         None => Vec::new(),
     };
     context.venue_names = venue_names(&venues);
+    if let Some(api) = &api {
+        context.films = api.films().await?;
+    }
 
     if let Some((api, earlier)) = api.as_ref().zip(args.from.as_ref()) {
-        let PublishedOpening { content, stated, .. } = api.opening(earlier).await?;
-        let id = earlier.to_string();
-        context.earlier = Some(EarlierOpening { id, content, stated, blocked_seats: args.blocked_seats });
+        context.earlier =
+            Some(api.earlier_opening(earlier, api.halls(earlier).await?, args.blocked_seats).await?);
         context.region.clone_from(&args.region);
         draft["policy"] = inherited_policy(api, earlier, &draft["policy"]).await?;
     }
@@ -350,6 +374,7 @@ async fn import_into_published(key: SecretString, args: &ImportArgs) -> Result<S
         closes_at,
         stated,
         venue_names: venue_names(&api.venues().await),
+        films: api.films().await?,
         ..ImportContext::default()
     };
     let target = ImportTarget::Published(bookings);

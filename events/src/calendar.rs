@@ -10,10 +10,13 @@ use crate::time::{DAY_START_HOUR, Timestamp};
 /// The date of a day that runs from 05:00 to 05:00 at a venue.
 pub type BusinessDay = Date;
 
+fn known_zone(name: Option<&str>) -> TimeZone {
+    name.and_then(|name| TimeZone::get(name).ok()).unwrap_or(TimeZone::UTC)
+}
+
 /// Returns `at` on the clock of the IANA time zone `zone`, or in UTC without a known zone.
 pub fn local_time(at: Timestamp, zone: Option<&str>) -> DateTime {
-    let zone = zone.and_then(|name| TimeZone::get(name).ok()).unwrap_or(TimeZone::UTC);
-    zone.to_datetime(jiff::Timestamp::from_millisecond(at.0).unwrap_or(jiff::Timestamp::MAX))
+    known_zone(zone).to_datetime(jiff::Timestamp::from_millisecond(at.0).unwrap_or(jiff::Timestamp::MAX))
 }
 
 /// Returns the IANA zone that is always `offset_s` ahead of UTC. Only whole hours have one.
@@ -37,6 +40,12 @@ pub fn business_day(local: DateTime) -> BusinessDay {
 /// Returns the day that `at` counts towards in `zone`.
 pub fn business_day_at(at: Timestamp, zone: Option<&str>) -> BusinessDay {
     business_day(local_time(at, zone))
+}
+
+/// Returns when `day` gives way to the next one in `zone`.
+pub fn business_day_end(day: BusinessDay, zone: Option<&str>) -> Option<Timestamp> {
+    let end = known_zone(zone).to_timestamp(day.tomorrow().ok()?.at(DAY_START_HOUR, 0, 0, 0)).ok()?;
+    Some(Timestamp(end.as_millisecond()))
 }
 
 /// Returns when `showing` ends. Without `ends_at`, it ends when its sale does, but not before it starts.

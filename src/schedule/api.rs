@@ -7,14 +7,18 @@ use axum::http::{Method, Request, StatusCode, header};
 use futures::{StreamExt, TryStreamExt, stream};
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use usher_events::ids::OpeningId;
 use usher_events::plan::Plan;
+use usher_events::time::{Timestamp, rfc3339};
 use usher_halls::StatedHall;
 use usher_import::sanitize;
+use usher_import::schedule::blocks::BlockChoice;
+use usher_import::schedule::next_opening::EarlierOpening;
 use usher_import::schedule::other_openings::OtherOpening;
 use usher_import::schedule::requests::{PlannedRequest, RequestMethod};
-use usher_import::schedule::{OpeningContent, ScheduledShowing};
+use usher_import::schedule::{KnownFilm, OpeningContent, ScheduledShowing};
 use usher_outbound::backoff::Backoff;
 use usher_outbound::fetch::Fetcher;
 use uuid::Uuid;
@@ -24,7 +28,7 @@ use super::CommandError;
 const MAX_RESPONSE_BYTES: usize = 128 * 1024 * 1024;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 pub(super) const MAX_CONCURRENT_REQUESTS: usize = 8;
-const OPENINGS_PER_PAGE: usize = 100;
+const OPENINGS_PER_PAGE: &str = "100";
 /// The problems with which a writer says that it could not check the other openings' halls, and has changed nothing.
 const UNCHECKED_HALLS: [&str; 2] = ["halls-unchecked", "older-instances"];
 /// Long enough for another instance to take over a partition.
@@ -50,14 +54,10 @@ struct Timetable {
 }
 
 #[derive(Deserialize)]
-struct OpeningsPage {
-    openings: Vec<ListedOpening>,
-    next: Option<String>,
-}
-
-#[derive(Deserialize)]
-struct ListedOpening {
-    opening: OpeningId,
+pub(super) struct ListedOpening {
+    pub(super) opening: OpeningId,
+    #[serde(with = "rfc3339")]
+    pub(super) opens_at: Timestamp,
 }
 
 #[derive(Deserialize)]
@@ -67,7 +67,7 @@ pub(super) struct ListedVenue {
     pub(super) region: Option<String>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 pub(super) struct HallList {
     pub(super) halls: Vec<StatedHall>,
     pub(super) as_of: String,
@@ -144,25 +144,43 @@ impl Api {
         Ok(self.send(Method::GET, "/default-policy", None).await?["policy"].take())
     }
 
+    /// Reads all pages of a public list. Those are cached, and would miss what the same script has just published. Staff
+    /// get the venues without that delay, so their `as_of` says how new the list must be.
+    async fn list<T: DeserializeOwned>(
+        &self,
+        name: &str,
+        filters: &[(&str, &str)],
+    ) -> Result<Vec<T>, CommandError> {
+        let as_of = String::deserialize(&self.send(Method::GET, "/venues", None).await?["as_of"])?;
+
+        let mut items = Vec::new();
+        let mut cursor = None;
+        loop {
+            let position =
+                [("after", as_of.as_str())].into_iter().chain(cursor.as_deref().map(|it| ("cursor", it)));
+            let path = format!("/{name}?{}", query_string(filters.iter().copied().chain(position)));
+            let page = self.send(Method::GET, &path, None).await?;
+            items.extend(Vec::deserialize(&page[name])?);
+
+            cursor = Option::<String>::deserialize(&page["next"])?;
+            if cursor.is_none() {
+                return Ok(items);
+            }
+        }
+    }
+
+    /// Lists the openings that `filter` selects, without rehearsals.
+    pub(super) async fn openings(&self, filter: (&str, &str)) -> Result<Vec<ListedOpening>, CommandError> {
+        self.list("openings", &[filter, ("compact", "true"), ("limit", OPENINGS_PER_PAGE)]).await
+    }
+
     /// Returns the ids of all openings but rehearsals and those that have been over for a week.
     pub(super) async fn current_openings(&self) -> Result<Vec<OpeningId>, CommandError> {
-        // The public list of openings is cached, and would miss one that the same script has just published. Staff get
-        // the venues without that delay, so their `as_of` says how new the list must be.
-        let venues = self.send(Method::GET, "/venues", None).await?;
-        let as_of = String::deserialize(&venues["as_of"])?;
+        Ok(self.openings(("current", "true")).await?.into_iter().map(|it| it.opening).collect())
+    }
 
-        let mut ids = Vec::new();
-        let mut cursor = String::new();
-        loop {
-            let path = format!(
-                "/openings?current=true&compact=true&limit={OPENINGS_PER_PAGE}&after={as_of}{cursor}"
-            );
-            let page = OpeningsPage::deserialize(self.send(Method::GET, &path, None).await?)?;
-            ids.extend(page.openings.into_iter().map(|it| it.opening));
-
-            let Some(next) = page.next else { return Ok(ids) };
-            cursor = format!("&cursor={next}");
-        }
+    pub(super) async fn films(&self) -> Result<Vec<KnownFilm>, CommandError> {
+        self.list("films", &[]).await
     }
 
     /// Returns an opening's showings, without their plans. The list is public and cached, and working from an old one
@@ -193,6 +211,18 @@ impl Api {
             plans.insert(name, serde_json::from_value(plan)?);
         }
         Ok(plans)
+    }
+
+    /// Reads what the next opening needs of the listed halls.
+    pub(super) async fn earlier_opening(
+        &self,
+        id: &OpeningId,
+        HallList { halls: stated, as_of }: HallList,
+        blocked_seats: BlockChoice,
+    ) -> Result<EarlierOpening, CommandError> {
+        let mut content = self.showings(id, &as_of).await?;
+        content.plans = self.plans(id, stated.iter().map(|hall| hall.plan.clone()).collect()).await?;
+        Ok(EarlierOpening { id: id.to_string(), content, stated, blocked_seats })
     }
 
     pub(super) async fn opening(&self, opening: &OpeningId) -> Result<PublishedOpening, CommandError> {
@@ -240,10 +270,19 @@ impl Api {
     }
 
     async fn openings_at(&self, venue: Option<&str>) -> Result<Vec<OtherOpening>, CommandError> {
-        let query = form_urlencoded::Serializer::new(String::new())
-            .extend_pairs(venue.map(|it| ("venue", it)))
-            .finish();
-        let timetable = self.send(Method::GET, &format!("/showings?{query}"), None).await?;
+        self.timetable(venue.map(|it| ("venue", it))).await
+    }
+
+    /// Returns the current openings with their showings at `venue`, including the past ones.
+    pub(super) async fn all_showings_at(&self, venue: &str) -> Result<Vec<OtherOpening>, CommandError> {
+        self.timetable([("venue", venue), ("from", "2000-01-01T00:00:00Z")]).await
+    }
+
+    async fn timetable<'a>(
+        &self,
+        filters: impl IntoIterator<Item = (&'a str, &'a str)>,
+    ) -> Result<Vec<OtherOpening>, CommandError> {
+        let timetable = self.send(Method::GET, &format!("/showings?{}", query_string(filters)), None).await?;
         Ok(Timetable::deserialize(timetable)?.openings)
     }
 
@@ -266,8 +305,21 @@ impl Api {
             responses = stream::iter(sending).buffered(MAX_CONCURRENT_REQUESTS).try_collect().await?;
         }
 
-        // Wait for the views, so that an immediately following import finds these changes.
-        if let Some(as_of) = responses.last().and_then(|response| response["as_of"].as_str()) {
+        self.wait_for_views(opening, responses.last()).await
+    }
+
+    pub(super) async fn publish(&self, opening: &OpeningId, draft: &Value) -> Result<(), CommandError> {
+        let response = self.send(Method::PUT, &format!("/openings/{opening}"), Some(draft)).await?;
+        self.wait_for_views(opening, Some(&response)).await
+    }
+
+    /// Waits, so that an immediately following import finds the change that gave this `response`.
+    async fn wait_for_views(
+        &self,
+        opening: &OpeningId,
+        response: Option<&Value>,
+    ) -> Result<(), CommandError> {
+        if let Some(as_of) = response.and_then(|response| response["as_of"].as_str()) {
             for list in ["halls", "showings"] {
                 self.read(opening, &format!("/{list}?after={as_of}")).await?;
             }
@@ -287,15 +339,17 @@ impl Api {
         let path = format!("/openings/{opening}{}", request.path);
 
         self.send(method, &path, Some(&request.body)).await.map_err(|error| {
-            let is_refused = matches!(error, CommandError::HallInUse(_) | CommandError::JustSold(_))
-                || matches!(error, CommandError::Refused(_, status, _) if status.is_client_error());
-            if is_refused && !request.follows_showings() {
+            if error.is_refusal() && !request.follows_showings() {
                 CommandError::NotApplied(error.into())
             } else {
                 CommandError::Interrupted(error.into())
             }
         })
     }
+}
+
+fn query_string<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {
+    form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish()
 }
 
 fn is_problem(problem: &Value, kind: &str) -> bool {

@@ -8,7 +8,7 @@ use usher_import::schedule::next_opening::EarlierOpening;
 use usher_import::schedule::prepared_halls::ScheduledHalls;
 
 use super::CommandError;
-use super::api::{Api, HallList, MAX_CONCURRENT_REQUESTS};
+use super::api::{Api, MAX_CONCURRENT_REQUESTS};
 
 /// Returns whether `id` matches `pattern`, in which `*` stands for any text.
 pub(super) fn matches(pattern: &str, id: &str) -> bool {
@@ -45,20 +45,18 @@ async fn read_opening(
     scheduled: &ScheduledHalls,
     blocked_seats: BlockChoice,
 ) -> Result<Option<EarlierOpening>, CommandError> {
-    let HallList { halls: mut stated, as_of } = match api.halls(id).await {
+    let mut listed = match api.halls(id).await {
         Err(CommandError::Refused(_, StatusCode::FORBIDDEN, _)) => {
             return Err(CommandError::UncoveredOpening(id.clone()));
         }
         halls => halls?,
     };
-    stated.retain(|hall| scheduled.contains(hall));
-    if stated.is_empty() {
+    listed.halls.retain(|hall| scheduled.contains(hall));
+    if listed.halls.is_empty() {
         return Ok(None);
     }
 
-    let mut content = api.showings(id, &as_of).await?;
-    content.plans = api.plans(id, stated.iter().map(|hall| hall.plan.clone()).collect()).await?;
-    Ok(Some(EarlierOpening { id: id.to_string(), content, stated, blocked_seats }))
+    Ok(Some(api.earlier_opening(id, listed, blocked_seats).await?))
 }
 
 #[cfg(test)]

@@ -121,7 +121,12 @@ pub(super) fn is_numbered_hall(name: &str) -> bool {
 /// Returns a plan name for a hall, such as `gangnam-hall-1`.
 pub(super) fn hall_slug(venue: Option<&str>, name: &str) -> String {
     let prefix = if name.contains(|c: char| c.is_ascii_alphabetic()) { "" } else { "hall" };
-    let text = format!("{} {prefix} {name}", venue.unwrap_or_default()).to_lowercase();
+    slug(&format!("{} {prefix} {name}", venue.unwrap_or_default()))
+}
+
+/// Joins the ASCII words of `text` with hyphens.
+pub(super) fn slug(text: &str) -> String {
+    let text = text.to_lowercase();
     let words: Vec<_> =
         text.split(|c: char| !c.is_ascii_alphanumeric()).filter(|it| !it.is_empty()).collect();
     shortened(&words.join("-")).to_owned()

@@ -3,6 +3,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use serde::Deserialize;
+use usher_events::calendar::{BusinessDay, business_day_at};
 use usher_events::halls::{Period, occupied_periods};
 use usher_events::ids::OpeningId;
 use usher_events::time::{Timestamp, rfc3339};
@@ -11,7 +12,7 @@ use super::halls::{Room, venue_key};
 use super::names::hall_key;
 
 /// Another opening, with its showings as `GET /v1/showings` lists them.
-#[derive(Debug, Deserialize, utoipa::ToSchema)]
+#[derive(Debug, Clone, Deserialize, utoipa::ToSchema)]
 #[schema(as = ScheduleOtherOpening)]
 pub struct OtherOpening {
     #[schema(value_type = String, example = "week-9")]
@@ -19,8 +20,20 @@ pub struct OtherOpening {
     showings: Vec<OtherShowing>,
 }
 
+impl OtherOpening {
+    /// Returns the day of its first showing that names a venue.
+    pub fn first_day(&self) -> Option<BusinessDay> {
+        let first = self.showings.iter().filter(|it| it.venue.is_some()).min_by_key(|it| it.starts_at)?;
+        Some(business_day_at(first.starts_at, first.time_zone.as_deref()))
+    }
+
+    pub fn time_zone(&self) -> Option<&String> {
+        self.showings.iter().find_map(|showing| showing.time_zone.as_ref())
+    }
+}
+
 /// Where and when a showing of another opening takes place.
-#[derive(Debug, Deserialize, utoipa::ToSchema)]
+#[derive(Debug, Clone, Deserialize, utoipa::ToSchema)]
 #[schema(as = ScheduleOtherShowing)]
 pub(super) struct OtherShowing {
     #[serde(default)]
@@ -36,6 +49,7 @@ pub(super) struct OtherShowing {
     /// The hall's new name, if it has been renamed.
     hall_name: Option<String>,
     venue: Option<String>,
+    time_zone: Option<String>,
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2036-03-02T10:00:00Z")]
     pub(super) starts_at: Timestamp,
