@@ -89,6 +89,8 @@ pub struct OpeningStatus {
     pub drains_at: Option<Timestamp>,
     /// When the opening closes.
     pub closes_at: Timestamp,
+    /// When the opening closed, which is earlier if staff ended the sale. Early releases did not store it.
+    pub closed_at: Option<Timestamp>,
     /// The opening's current policy.
     pub policy: Policy,
     /// The operator's message to all visitors.

@@ -59,6 +59,8 @@ pub(crate) enum StatusPatch {
     Message(Option<String>),
     /// Sets the opening's lifecycle state.
     State(OpeningState),
+    /// Closes the opening at this time.
+    Closed(Timestamp),
     /// Opens or resumes the opening, which admits visitors from this time.
     Admits(Timestamp),
     /// Visitors were admitted.
@@ -153,7 +155,7 @@ impl QueueChange {
             | Event::OpeningResumed(event::OpeningResumed { at }) => status(StatusPatch::Admits(*at)),
             Event::OpeningPaused(_) => state(OpeningState::Paused),
             Event::OpeningDrained(_) => state(OpeningState::Draining),
-            Event::OpeningClosed(_) => state(OpeningState::Closed),
+            Event::OpeningClosed(event) => status(StatusPatch::Closed(event.at)),
             Event::VisitorJoined(event) => {
                 let state = if event.number.is_some() { TicketState::Waiting } else { TicketState::Lobby };
                 let ticket =
@@ -300,6 +302,7 @@ impl OpeningStatus {
             StatusPatch::Policy(policy) => self.policy = *policy,
             StatusPatch::Message(message) => self.message = message,
             StatusPatch::State(state) => self.state = state,
+            StatusPatch::Closed(at) => (self.state, self.closed_at) = (OpeningState::Closed, Some(at)),
             StatusPatch::Admits(since) => (self.state, self.admits_since) = (OpeningState::Open, since),
             StatusPatch::Admitted { serving_number, bucket, count } => {
                 self.serving_number = serving_number;

@@ -184,6 +184,10 @@ pub(crate) struct StatusDocument<'a> {
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T15:00:00Z")]
     closes_at: Timestamp,
+    /// Only for a closed opening: when it closed, which is before `closes_at` if staff ended the sale.
+    #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = DateTime, example = "2026-03-01T14:20:00Z")]
+    closed_at: Option<Timestamp>,
     /// The highest number admitted so far. Visitors at or below it should fetch their own ticket.
     #[schema(example = 1250)]
     serving_number: u32,
@@ -330,6 +334,7 @@ pub(super) fn status_document<'a>(
         opens_at: status.opens_at,
         drains_at: status.drains_at,
         closes_at: status.closes_at,
+        closed_at: status.closed_at,
         serving_number: status.serving_number,
         lobby: count(TicketState::Lobby),
         waiting: count(TicketState::Waiting),

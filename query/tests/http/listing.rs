@@ -67,6 +67,18 @@ async fn only_a_closed_opening_says_when_its_last_showing_starts() {
 }
 
 #[tokio::test]
+async fn an_opening_that_staff_closed_says_when_and_keeps_its_planned_closing_time() {
+    let (world, as_of) = app_with_openings(&["premiere"]).await;
+    let planned = world.get_after("/v1/openings/premiere", &as_of).await;
+    assert_eq!(planned.get("closed_at"), None);
+
+    let as_of = world.apply_events("premiere", [opening_closed()]).await;
+    let closed = world.get_after("/v1/openings/premiere", &as_of).await;
+    assert_eq!(parse_time(&closed["closed_at"]), opening_closed().at());
+    assert_eq!(closed["closes_at"], planned["closes_at"]);
+}
+
+#[tokio::test]
 async fn compact_list_omits_showings() {
     let (world, as_of) = app_with_openings(&["premiere"]).await;
     let listed = world.get_after("/v1/openings?closed=false&compact=true", &as_of).await;

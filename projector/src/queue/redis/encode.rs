@@ -200,16 +200,11 @@ impl<'a> ChangeGroup<'a> {
         self.status_arguments.extend(["C".to_owned(), name.to_owned(), count.to_string()]);
     }
 
-    /// Records what the archiver needs: where the opening begins in the log, and when it closed.
+    /// Records for the archiver where the opening begins in the log.
     fn add_archive_fields(&mut self, patch: &StatusPatch) -> Result<(), serde_json::Error> {
-        let field = match (patch, self.events.last()) {
-            (StatusPatch::Scheduled(_), Some(located)) => status_field("start", &located.before)?,
-            (StatusPatch::State(OpeningState::Closed), Some(located)) => {
-                status_field("closed_at", &located.event.at())?
-            }
-            _ => return Ok(()),
-        };
-        self.set_fields([field]);
+        if let (StatusPatch::Scheduled(_), Some(located)) = (patch, self.events.last()) {
+            self.set_fields([status_field("start", &located.before)?]);
+        }
         Ok(())
     }
 
@@ -244,6 +239,12 @@ impl<'a> ChangeGroup<'a> {
             StatusPatch::Policy(policy) => self.set_fields([status_field("policy", policy)?]),
             StatusPatch::Message(message) => self.set_fields([status_field("message", message)?]),
             StatusPatch::State(state) => self.set_fields([status_field("state", state)?]),
+            StatusPatch::Closed(at) => {
+                self.set_fields([
+                    status_field("state", &OpeningState::Closed)?,
+                    status_field("closed_at", at)?,
+                ]);
+            }
             StatusPatch::Admits(since) => {
                 self.set_fields([
                     status_field("state", &OpeningState::Open)?,

@@ -107,6 +107,7 @@ fn status(
         opens_at: parse_status_field(fields, "opens_at")?,
         drains_at: parse_status_field(fields, "drains_at")?,
         closes_at: parse_status_field(fields, "closes_at")?,
+        closed_at: parse_status_field(fields, "closed_at")?,
         policy: parse_status_field(fields, "policy")?,
         message: parse_status_field(fields, "message")?,
         serving_number: parse_status_field(fields, "serving_number")?,

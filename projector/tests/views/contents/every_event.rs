@@ -7,6 +7,7 @@ use usher_events::ids::{ExtensionId, Hash, HoldId, PaymentId, PlanName, Source, 
 use usher_events::metadata::PaymentMethod;
 use usher_events::plan::{OpensAt, Showing};
 use usher_events::policy::Policy;
+use usher_events::prices::PriceBasis;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::memory::LogBackedHistory;
 use usher_projector::history::postgres::PostgresHistory;
@@ -67,6 +68,11 @@ pub(crate) fn every_event() -> (Vec<LogEntry>, Ticket) {
                 starts_at: at(99_000),
                 time_zone: Some("Asia/Seoul".to_owned()),
                 cancelled: true,
+                film_code: Some("20361234".to_owned()),
+                age_rating: Some("15+".to_owned()),
+                distributor: Some("Lumen Pictures".to_owned()),
+                price_basis: Some(PriceBasis::Band("Weekend".to_owned())),
+                import_mark: Some("a mark".to_owned()),
                 ..showing("extra", "annex")
             },
         }
