@@ -1,6 +1,8 @@
 //! Sets up webhook delivery, and the operator routes that list and redrive webhooks.
 
 pub(super) mod openapi;
+#[cfg(test)]
+mod tests;
 
 use std::path::Path;
 use std::sync::Arc;
@@ -11,7 +13,7 @@ use axum::extract::State;
 use axum::http::HeaderMap;
 use axum::response::{IntoResponse, Response};
 use futures::FutureExt;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use tracing::{info, warn};
@@ -41,6 +43,7 @@ use {usher_outbound::database::Database, usher_projector::webhooks::PostgresOutb
 const RETRY_DELAY: Duration = Duration::from_secs(1);
 /// How long delivery waits at startup for the outbox to match the log.
 const OUTBOX_CHECK_TIMEOUT: Duration = Duration::from_secs(30);
+const MAX_LISTED_OPENINGS: usize = 20;
 
 /// The webhook outbox with its receivers. It exists only if receivers are configured.
 #[derive(Clone)]
@@ -245,6 +248,26 @@ impl WebhooksState {
         }
         Ok(queues)
     }
+
+    /// Returns the first of the other openings that have dead letters, and whose webhooks the caller may list.
+    async fn dead_elsewhere(
+        &self,
+        headers: &HeaderMap,
+        here: &OpeningId,
+    ) -> Result<Vec<OpeningDeadLetters>, Problem> {
+        let Some(outbox) = &self.outbox else { return Ok(Vec::new()) };
+
+        let mut listed = Vec::new();
+        for (opening, dead_count) in outbox.dead_letter_counts().await.map_err(outbox_unavailable)? {
+            if listed.len() == MAX_LISTED_OPENINGS {
+                break;
+            }
+            if opening != *here && self.authorize(headers, Right::See, &opening).await.is_ok() {
+                listed.push(OpeningDeadLetters { opening, dead_count });
+            }
+        }
+        Ok(listed)
+    }
 }
 
 fn outbox_unavailable(error: OutboxError) -> Problem {
@@ -303,17 +326,39 @@ impl From<DeliveryQueueStatus> for ReceiverDocument {
     }
 }
 
+/// An opening that has dead letters.
+#[derive(Serialize, utoipa::ToSchema)]
+struct OpeningDeadLetters {
+    #[schema(value_type = String, example = "gangnam-week-10")]
+    opening: OpeningId,
+    /// Number of its dead letters, for all receivers.
+    #[schema(example = 3)]
+    dead_count: u64,
+}
+
 /// The webhooks of an opening.
 #[derive(Serialize, utoipa::ToSchema)]
 struct WebhooksDocument {
     receivers: Vec<ReceiverDocument>,
+    /// With `elsewhere=true`: up to 20 other openings that have dead letters and that the key covers, ordered by id.
+    /// Omitted if there is none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    dead_elsewhere: Vec<OpeningDeadLetters>,
+}
+
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct WebhooksParams {
+    /// Also list the other openings that have dead letters
+    elsewhere: Option<bool>,
 }
 
 /// List an opening's pending webhooks and dead letters.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/webhooks", tag = "webhooks",
     security(("operator" = [])),
-    params(("opening" = String, Path)),
+    params(("opening" = String, Path), WebhooksParams),
     responses(
         (status = 200, description = "One entry per configured receiver", body = WebhooksDocument),
         (status = 404, description = "Problem `not-found`: no such opening at `as_of`"),
@@ -323,11 +368,15 @@ struct WebhooksDocument {
 async fn webhooks(
     State(state): State<WebhooksState>,
     body::Path(opening): body::Path<OpeningId>,
+    body::Query(WebhooksParams { elsewhere }): body::Query<WebhooksParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     state.authorize(&headers, Right::See, &opening).await?;
     let receivers = state.queues(&opening).await?.into_iter().map(ReceiverDocument::from).collect();
-    Ok(axum::Json(WebhooksDocument { receivers }).into_response())
+    let dead_elsewhere =
+        if elsewhere == Some(true) { state.dead_elsewhere(&headers, &opening).await? } else { Vec::new() };
+
+    Ok(axum::Json(WebhooksDocument { receivers, dead_elsewhere }).into_response())
 }
 
 /// The number of dead letters queued for delivery again.
@@ -366,79 +415,4 @@ async fn redrive(
     let redriven = outbox.redrive(&receiver, &opening).await.map_err(outbox_unavailable)?;
     info!(%opening, receiver, redriven, by = %actor, "redriving webhooks");
     Ok(axum::Json(RedriveResponse { redriven }).into_response())
-}
-
-#[cfg(test)]
-mod tests {
-    use axum::body::Body;
-    use axum::http::{Request, header};
-    use serde_json::Value;
-    use tower::ServiceExt;
-    use usher_http::auth::{KeyConfig, KeyKind, Scope};
-    use usher_projector::webhooks::{ReceiverConfig, generate_secret};
-
-    use super::*;
-
-    const OPERATOR_KEY: &str = "an-operator-key-of-at-least-32-characters";
-    const READ_ONLY_KEY: &str = "a-key-that-only-reads-32-characters-long";
-    const OTHER_OPENINGS_OPERATOR_KEY: &str = "an-operator-key-that-is-for-plays-only";
-    const MERCHANT_KEY: &str = "a-merchant-key-of-at-least-32-characters";
-
-    fn test_keys() -> Keys {
-        let key = |name, kind, text: &str| Keys::config_from_plaintext(name, kind, &text.into()).unwrap();
-        Keys::new(vec![
-            key("desk", KeyKind::Operator, OPERATOR_KEY),
-            KeyConfig { scopes: vec![Scope::Read], ..key("screen", KeyKind::Operator, READ_ONLY_KEY) },
-            KeyConfig {
-                prefixes: vec!["play-".to_owned()],
-                ..key("theatre", KeyKind::Operator, OTHER_OPENINGS_OPERATOR_KEY)
-            },
-            key("till", KeyKind::Merchant, MERCHANT_KEY),
-        ])
-        .unwrap()
-    }
-
-    #[tokio::test]
-    async fn listing_and_redriving_webhooks_require_the_right_key_for_the_opening() {
-        let dir = tempfile::tempdir().unwrap();
-        let shop = ReceiverConfig {
-            name: "shop".into(),
-            url: "http://127.0.0.1:1/".into(),
-            secrets: vec![generate_secret()],
-            prefixes: Vec::new(),
-            types: Vec::new(),
-        };
-        let receivers = Arc::new(Receiver::from_configs(vec![shop]).unwrap());
-        let outbox = EmbeddedOutbox::open(&dir.path().join("webhooks.redb"), Arc::clone(&receivers)).unwrap();
-        let (routes, _) = routes(Some(Arc::new(outbox)), None, None, test_keys()).split_for_parts();
-        let (list_path, redriven) =
-            ("/v1/openings/concert/webhooks", "/v1/openings/concert/webhooks/shop/redrive");
-        for (method, path, key, status, problem) in [
-            ("GET", list_path, OPERATOR_KEY, 200, ""),
-            ("GET", list_path, READ_ONLY_KEY, 200, ""),
-            ("GET", list_path, "", 401, "unauthorized"),
-            ("GET", list_path, "somebody-somebody-somebody-somebody", 401, "unauthorized"),
-            ("GET", list_path, OTHER_OPENINGS_OPERATOR_KEY, 403, "forbidden"),
-            ("GET", list_path, MERCHANT_KEY, 403, "forbidden"),
-            ("GET", "/v1/openings/Concert/webhooks", OPERATOR_KEY, 400, "malformed"),
-            ("POST", redriven, OPERATOR_KEY, 200, ""),
-            ("POST", redriven, "", 401, "unauthorized"),
-            ("POST", redriven, READ_ONLY_KEY, 403, "forbidden"),
-            ("POST", redriven, OTHER_OPENINGS_OPERATOR_KEY, 403, "forbidden"),
-            ("POST", redriven, MERCHANT_KEY, 403, "forbidden"),
-            ("POST", redriven.replace("concert", "%00").as_str(), OPERATOR_KEY, 400, "malformed"),
-            ("POST", redriven.replace("shop", "nobody").as_str(), OPERATOR_KEY, 404, "not-found"),
-        ] {
-            let mut request = Request::builder().method(method).uri(path);
-            if !key.is_empty() {
-                request = request.header(header::AUTHORIZATION, format!("Bearer {key}"));
-            }
-            let response = routes.clone().oneshot(request.body(Body::empty()).unwrap()).await.unwrap();
-            assert_eq!(response.status(), status, "{method} {path} {key}");
-            let body = axum::body::to_bytes(response.into_body(), 10_000).await.unwrap();
-            let body: Value = serde_json::from_slice(&body).unwrap();
-            let told = body["type"].as_str().unwrap_or_default();
-            assert_eq!(told.trim_start_matches("urn:usher:problem:"), problem, "{method} {path} {key}");
-        }
-    }
 }

@@ -467,6 +467,16 @@ impl Outbox for EmbeddedOutbox {
         .await
     }
 
+    async fn dead_letter_counts(&self) -> Result<BTreeMap<OpeningId, u64>, OutboxError> {
+        let mut counts = BTreeMap::new();
+        for ((receiver, opening), queue) in &self.lock_state().queues {
+            if queue.dead_letter_count > 0 && self.receivers.iter().any(|known| known.name == *receiver) {
+                *counts.entry(opening.clone()).or_default() += queue.dead_letter_count;
+            }
+        }
+        Ok(counts)
+    }
+
     async fn redrive(&self, receiver: &str, opening: &OpeningId) -> Result<u64, OutboxError> {
         let receiver = receiver.to_owned();
         let opening = opening.clone();

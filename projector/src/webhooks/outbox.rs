@@ -1,5 +1,6 @@
 //! The [`Outbox`] trait for pending webhooks, and the types that its implementations share.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use async_trait::async_trait;
@@ -125,6 +126,9 @@ pub trait Outbox: Store {
 
     /// Returns the status of an opening's delivery queues, in the order of the receivers.
     async fn lines(&self, opening: &OpeningId) -> Result<Vec<DeliveryQueueStatus>, OutboxError>;
+
+    /// Counts the dead letters of each opening that has any, for the receivers that [`Self::lines`] lists.
+    async fn dead_letter_counts(&self) -> Result<BTreeMap<OpeningId, u64>, OutboxError>;
 
     /// Makes a queue's dead letters pending again, in their original order and ahead of other messages.
     /// Returns their number.

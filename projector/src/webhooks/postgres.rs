@@ -3,7 +3,7 @@
 mod backlog;
 mod backup;
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -396,6 +396,19 @@ impl Outbox for PostgresOutbox {
             lines.push(DeliveryQueueStatus { receiver: name.clone(), waiting, next, dead, dead_count });
         }
         Ok(lines)
+    }
+
+    async fn dead_letter_counts(&self) -> Result<BTreeMap<OpeningId, u64>, OutboxError> {
+        let query = sqlx::query_as(
+            "SELECT opening, count(*) FROM usher_webhooks.messages
+             WHERE died_at IS NOT NULL AND (cardinality($1) = 0 OR receiver = ANY($1)) GROUP BY opening",
+        );
+        let names = Vec::from_iter(self.receivers.iter().map(Receiver::name));
+        let rows: Vec<(String, i64)> =
+            query.bind(names).fetch_all(&self.checkpoints.pool).await.map_err(outbox_error)?;
+
+        let counts = rows.iter().filter_map(|(id, count)| Some((id.parse().ok()?, from_bigint(*count))));
+        Ok(counts.collect())
     }
 
     async fn redrive(&self, receiver: &str, opening: &OpeningId) -> Result<u64, OutboxError> {

@@ -324,8 +324,11 @@ async fn dead_letter_does_not_block_the_queue_and_is_first_again_when_redriven()
         assert_eq!((state.waiting, state.dead_count, state.dead[0].id.clone()), (2, 1, all[0].clone()));
         assert_eq!(state.dead[0].fault.as_deref(), Some("answered 400"));
 
+        assert_eq!(outbox.dead_letter_counts().await.unwrap(), [(opening(), 1)].into());
+
         assert_eq!(outbox.redrive("somebody", &opening()).await.unwrap(), 0);
         assert_eq!(outbox.redrive("shop", &opening()).await.unwrap(), 1);
+        assert_eq!(outbox.dead_letter_counts().await.unwrap(), [].into());
         assert_eq!(pending_ids(&*outbox).await, all);
         let state = outbox.lines(&opening()).await.unwrap().pop().unwrap();
         let next = state.next.unwrap();
