@@ -161,6 +161,9 @@ pub struct TimetableSlot {
     pub external_id: Option<String>,
     pub shares_hall: bool,
     pub sale_ended: bool,
+    pub film_code: Option<String>,
+    pub age_rating: Option<String>,
+    pub distributor: Option<String>,
 }
 
 /// Selects showings that are not cancelled.

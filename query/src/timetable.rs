@@ -3,6 +3,7 @@
 //! An index from the directory selects the showings, and the openings' own caches describe them. A response is kept
 //! only while requests for it are running, so callers cannot fill a cache with their parameters.
 
+mod film_ids;
 mod films;
 mod index;
 mod on_sale;
@@ -26,7 +27,7 @@ use utoipa_axum::router::OpenApiRouter;
 
 use self::index::IndexCache;
 use self::onsales::PreparedOnsales;
-pub(crate) use self::titles::FilmId;
+pub(crate) use self::titles::{TitleKey, film_title};
 use crate::response::PreparedResponse;
 use crate::state::QueryState;
 use crate::views::after::AfterParam;

@@ -63,6 +63,9 @@ struct ShowingRow<'a> {
     external_id: Option<&'a str>,
     shares_hall: bool,
     sale_ended: bool,
+    film_code: Option<&'a str>,
+    age_rating: Option<&'a str>,
+    distributor: Option<&'a str>,
 }
 
 impl TableRow for ShowingRow<'_> {
@@ -86,7 +89,8 @@ const REPLACE_SHOWING: &str = "
     SET title = excluded.title, plan = excluded.plan, venue = excluded.venue, venue_key = excluded.venue_key,
         region = excluded.region, time_zone = excluded.time_zone, starts_at = excluded.starts_at,
         ends_at = excluded.ends_at, cancelled = excluded.cancelled, external_id = excluded.external_id,
-        shares_hall = excluded.shares_hall, sale_ended = excluded.sale_ended";
+        shares_hall = excluded.shares_hall, sale_ended = excluded.sale_ended, film_code = excluded.film_code,
+        age_rating = excluded.age_rating, distributor = excluded.distributor";
 
 const REPLACE_ENTRY: &str = "
     (opening) DO UPDATE
@@ -166,6 +170,9 @@ fn showing_row<'a>(opening: &'a OpeningId, showing: &'a Showing) -> ShowingRow<'
         external_id: showing.external_id.as_deref(),
         shares_hall: showing.shares_hall,
         sale_ended: showing.sale_ended,
+        film_code: showing.film_code.as_deref(),
+        age_rating: showing.age_rating.as_deref(),
+        distributor: showing.distributor.as_deref(),
     }
 }
 

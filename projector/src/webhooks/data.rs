@@ -341,6 +341,15 @@ pub struct ShowingChangedData {
     /// Whether staff ended the sale for good. Bookings stay valid. Omitted if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) sale_ended: bool,
+    /// The film's code. Omitted if unknown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) film_code: Option<String>,
+    /// The film's age rating. Omitted if unknown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) age_rating: Option<String>,
+    /// The film's distributor. Omitted if unknown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) distributor: Option<String>,
 }
 
 /// A visitor whose turn it is, who was on the waitlist or waited for a venue.

@@ -111,6 +111,9 @@ fn showing_payload(opening: &OpeningId, showing: &Showing) -> Payload {
         prices: Some(showing.prices.clone()),
         shares_hall: showing.shares_hall,
         sale_ended: showing.sale_ended,
+        film_code: showing.film_code.clone(),
+        age_rating: showing.age_rating.clone(),
+        distributor: showing.distributor.clone(),
     };
     Payload::without_fares(format!("showings/{}", showing.showing), WebhookData::ShowingChanged(data))
 }

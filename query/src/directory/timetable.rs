@@ -1,8 +1,11 @@
 //! The route for the showings of all openings, against which new ones are checked.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use axum::extract::State;
 use axum::response::Response;
 use serde::{Deserialize, Serialize};
+use usher_events::film::film_code_of;
 use usher_events::halls::{ASSUMED_LENGTH_MS, ShownNames, hall_key};
 use usher_events::ids::{OpeningId, PlanName, ShowingId};
 use usher_events::time::{Timestamp, rfc3339};
@@ -18,7 +21,7 @@ use super::VenueKey;
 use crate::callers::DeploymentStaff;
 use crate::response::private_json;
 use crate::state::{QueryState, view_unavailable};
-use crate::timetable::FilmId;
+use crate::timetable::TitleKey;
 use crate::views::after::AfterParam;
 
 pub(super) const MAX_SLOTS: usize = 50_000;
@@ -40,7 +43,9 @@ struct TimetableParams {
     hall: Option<String>,
     /// Only the showings of the film with this title, in all its formats
     #[param(value_type = Option<String>)]
-    film: Option<FilmId>,
+    film: Option<TitleKey>,
+    /// Only the showings of the film with this code. Pass its title as `film` too, to find those that lack the code
+    film_code: Option<String>,
     /// Only the showings with one of these external ids, separated by line feeds
     external_id: Option<String>,
     /// The start of the period; by default, now
@@ -54,6 +59,30 @@ struct TimetableParams {
     /// An `as_of` token: wait until the view reaches it
     #[param(value_type = Option<String>)]
     after: Option<AsOf>,
+}
+
+/// Returns the slots of the film that a showing with this title and code would belong to. If the title is all that
+/// identifies it, that is every slot with the title.
+fn slots_of_film(
+    slots: &[TimetableSlot],
+    title: Option<&TitleKey>,
+    code: Option<&str>,
+) -> Vec<TimetableSlot> {
+    let titles = Vec::from_iter(slots.iter().map(|slot| TitleKey::from(slot.title.clone())));
+    let stated =
+        titles.iter().zip(slots).filter_map(|(title, slot)| Some((title, slot.film_code.as_deref()?)));
+    let mut codes = BTreeMap::<_, BTreeSet<_>>::new();
+    for (title, code) in stated.chain(title.zip(code)) {
+        codes.entry(title).or_default().insert(code);
+    }
+
+    let codes_of = |title: Option<_>| title.and_then(|title| codes.get(title)).into_iter().flatten().copied();
+    let wanted = film_code_of(code, codes_of(title));
+    let found = titles.iter().zip(slots).filter(|(own_title, slot)| match wanted {
+        Some(_) => film_code_of(slot.film_code.as_deref(), codes_of(Some(*own_title))) == wanted,
+        None => Some(*own_title) == title,
+    });
+    found.map(|(_, slot)| slot.clone()).collect()
 }
 
 impl TimetableParams {
@@ -181,13 +210,16 @@ async fn get_timetable(
 ) -> Result<Response, Problem> {
     let current = state.current_openings(&AfterParam::new(params.after.take())).await?;
 
-    let film = params.film.take();
+    let title = params.film.take();
+    let code = params.film_code.take();
     let filter = params.into_filter(&current.value.entries);
     let mut slots = state.directory.slots(&filter).await.map_err(view_unavailable)?;
     if slots.len() > MAX_SLOTS {
         return Err(Problem::invalid("venue", format!("more than {MAX_SLOTS} showings match: name a venue")));
     }
-    slots.retain(|slot| film.as_ref().is_none_or(|film| *film == FilmId::from(slot.title.clone())));
+    if title.is_some() || code.is_some() {
+        slots = slots_of_film(&slots, title.as_ref(), code.as_deref());
+    }
     slots.sort_by_cached_key(|slot| (slot.opening.clone(), slot.starts_at, slot.showing.clone()));
 
     let openings = slots.chunk_by(|one, next| one.opening == next.opening).map(|slots| TimetableOpening {

@@ -1,5 +1,6 @@
 //! The route that lists the films that are on.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
@@ -9,6 +10,7 @@ use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::calendar::BusinessDay;
 use usher_events::plan::Titles;
+use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
 use usher_http::body::Query;
 use usher_http::problem::Problem;
@@ -16,7 +18,8 @@ use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::index::Index;
+use super::film_ids::code_in;
+use super::index::{Index, Run};
 use super::on_sale::RunOnSale;
 use super::titles::film_title;
 use super::{Positions, cacheable};
@@ -47,7 +50,7 @@ struct FilmsParams {
 /// A film in all its formats, or an event whose showings are named after their halls.
 #[derive(Debug, Serialize, ToSchema)]
 struct Film {
-    /// Identifies the film in the timetable.
+    /// Identifies the film in the timetable. It changes when the film gets a code.
     #[schema(example = "papermoons")]
     film: String,
     /// The title without its format.
@@ -57,6 +60,18 @@ struct Film {
     #[serde(skip_serializing_if = "Titles::is_empty")]
     #[schema(value_type = BTreeMap<String, String>, required = false, example = json!({"ko": "종이 달"}))]
     titles: Titles,
+    /// The film's code, if known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "20361234")]
+    film_code: Option<String>,
+    /// The age rating that most of its showings state, if any does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "15+")]
+    age_rating: Option<String>,
+    /// The distributor that most of its showings state, if any does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Lumen Pictures")]
+    distributor: Option<String>,
     /// How many of its showings are on sale, or will be.
     #[schema(example = 420)]
     showings: usize,
@@ -89,19 +104,30 @@ pub(super) struct FilmList {
     as_of: AsOf,
 }
 
+/// Returns the `detail` that most showings of `runs` state.
+fn most_stated(runs: &[RunOnSale<'_>], detail: fn(&Run) -> Option<&String>) -> Option<String> {
+    let mut counts = BTreeMap::<_, usize>::new();
+    for on_sale in runs {
+        if let Some(text) = detail(on_sale.run) {
+            *counts.entry(text).or_default() += on_sale.screenings().count();
+        }
+    }
+    counts.into_iter().max_by_key(|(_, count)| *count).map(|(text, _)| text.clone())
+}
+
 impl QueryState {
     async fn read_films(&self, index: &Index, as_of: &AsOf, after: &AfterParam) -> Result<FilmList, Problem> {
+        let now = Timestamp::now();
         let mut positions = Positions::new(as_of);
         let all_runs = index.venues.values().flat_map(|venue| &venue.runs).map(AsRef::as_ref).collect();
         let mut runs_by_film = BTreeMap::<_, Vec<_>>::new();
         for on_sale in self.runs_on_sale(all_runs, after, &mut positions).await? {
-            runs_by_film.entry(&on_sale.run.film).or_default().push(on_sale);
+            runs_by_film.entry(index.film_ids.of(on_sale.run, now)).or_default().push(on_sale);
         }
 
         let mut films = Vec::new();
         for (film, runs) in runs_by_film {
-            let Some(longest) = runs.iter().min_by_key(|run| std::cmp::Reverse(run.screenings().count()))
-            else {
+            let Some(longest) = runs.iter().min_by_key(|run| Reverse(run.screenings().count())) else {
                 continue;
             };
             let (title, titles) = self.film_titles(longest).await?;
@@ -109,9 +135,12 @@ impl QueryState {
             let days = runs.iter().flat_map(RunOnSale::screenings).map(|screening| screening.day);
             let regions = runs.iter().filter_map(|it| index.venues[&it.run.venue_key].region.clone());
             films.push(Film {
-                film: film.0.clone(),
+                film: film.to_owned(),
                 title,
                 titles,
+                film_code: code_in(film, &longest.run.title_key).map(str::to_owned),
+                age_rating: most_stated(&runs, |run| run.age_rating.as_ref()),
+                distributor: most_stated(&runs, |run| run.distributor.as_ref()),
                 showings: days.clone().count(),
                 regions: regions.collect(),
                 first_day: days.clone().min().unwrap_or_default(),
@@ -144,8 +173,10 @@ impl QueryState {
 
 /// List the films that are on.
 ///
-/// A film is on while an opening that has not closed still sells a showing of it, or will. Titles are one film if they
-/// differ only in case, spaces or a final bracket of format words, such as `(3D)`. Rehearsals are left out.
+/// A film is on while an opening that has not closed still sells a showing of it, or will. Showings are of one film if they
+/// have the same `film_code`. One without a code joins the only coded film of its title, or else the other showings of
+/// that title without one. Titles are compared without case, spaces or a final bracket of format words, such as `(3D)`.
+/// Rehearsals are left out.
 #[utoipa::path(
     get, path = "/v1/films", operation_id = "films", tag = "openings",
     params(FilmsParams),

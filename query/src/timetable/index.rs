@@ -15,8 +15,9 @@ use usher_http::problem::Problem;
 use usher_log::record::Offset;
 use usher_projector::directory::{DirectoryEntries, NamedVenue, SlotFilter, TimetableSlot};
 
+use super::film_ids::{FilmIds, coded_id};
 use super::films::FilmList;
-use super::titles::{FilmId, film_title, is_named_after_hall};
+use super::titles::{TitleKey, film_title, is_named_after_hall};
 use crate::directory::CurrentOpenings;
 use crate::state::{QueryState, view_unavailable};
 use crate::views::after::AfterParam;
@@ -44,7 +45,7 @@ impl From<&TimetableSlot> for Screening {
     }
 }
 
-/// One opening's showings of one film at one venue.
+/// One opening's showings at one venue that state the same about their film.
 #[derive(Debug)]
 pub(super) struct Run {
     pub(super) opening: OpeningId,
@@ -52,7 +53,11 @@ pub(super) struct Run {
     pub(super) position: Offset,
     /// Empty if the showings name no venue.
     pub(super) venue_key: String,
-    pub(super) film: FilmId,
+    pub(super) title_key: TitleKey,
+    /// The film's id, if the showings have a code.
+    pub(super) coded_id: Option<String>,
+    pub(super) age_rating: Option<String>,
+    pub(super) distributor: Option<String>,
     /// `None` if the opening is one event, whose showings are named after their halls.
     pub(super) title: Option<String>,
     screenings: Vec<Screening>,
@@ -64,6 +69,10 @@ impl Run {
     pub(super) fn upcoming(&self, now: Timestamp) -> impl Iterator<Item = &Screening> + Clone {
         self.screenings.iter().filter(move |screening| screening.ends_at > now)
     }
+
+    pub(super) fn ends_at(&self) -> Timestamp {
+        self.screenings.iter().map(|screening| screening.ends_at).max().unwrap_or_default()
+    }
 }
 
 /// Groups those of an opening's showings whose sale has not ended for good.
@@ -74,14 +83,18 @@ fn runs_of(opening: &OpeningId, position: Offset, mut slots: Vec<TimetableSlot>)
     let mut runs = BTreeMap::new();
     for slot in slots.iter().filter(|slot| !slot.sale_ended) {
         let title = (!is_one_event).then(|| film_spelling(film_title(&slot.title)));
-        let film = FilmId::from(title.clone().unwrap_or_else(|| format!("opening:{opening}")));
+        let title_key = TitleKey::from(title.clone().unwrap_or_else(|| format!("opening:{opening}")));
         let venue_key = venue_key(slot.venue.as_deref());
 
-        let run = runs.entry((venue_key.clone(), film.clone())).or_insert_with(|| Run {
+        let details = [&slot.film_code, &slot.age_rating, &slot.distributor];
+        let run = runs.entry((venue_key.clone(), title_key.clone(), details)).or_insert_with(|| Run {
             opening: opening.clone(),
             position,
             venue_key,
-            film,
+            title_key,
+            coded_id: slot.film_code.as_deref().map(coded_id),
+            age_rating: slot.age_rating.clone(),
+            distributor: slot.distributor.clone(),
             title,
             screenings: Vec::new(),
             hall_keys: BTreeSet::new(),
@@ -112,14 +125,17 @@ pub(super) struct Index {
     pub(super) openings: BTreeMap<OpeningId, IndexedOpening>,
     /// By normalised name.
     pub(super) venues: BTreeMap<String, IndexedVenue>,
+    pub(super) film_ids: FilmIds,
     pub(super) films: CacheSlot<FilmList>,
 }
 
 impl Index {
     fn new(openings: BTreeMap<OpeningId, IndexedOpening>, entries: &DirectoryEntries) -> Self {
         let mut venues = BTreeMap::<_, IndexedVenue>::new();
+        let mut film_ids = FilmIds::default();
         for run in openings.values().flat_map(|opening| opening.runs.iter()) {
             venues.entry(run.venue_key.clone()).or_default().runs.push(Arc::clone(run));
+            film_ids.add(run);
         }
 
         for venue in venues.values_mut() {
@@ -137,7 +153,7 @@ impl Index {
             }
         }
 
-        Self { openings, venues, films: CacheSlot::default() }
+        Self { openings, venues, film_ids, films: CacheSlot::default() }
     }
 }
 

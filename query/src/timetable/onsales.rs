@@ -58,7 +58,7 @@ impl OnsaleProgramme {
         Some(Self {
             first_day: days.clone().min()?,
             last_day: days.max()?,
-            films: BTreeSet::from_iter(runs.iter().map(|it| &it.run.film)).len(),
+            films: BTreeSet::from_iter(runs.iter().map(|it| index.film_ids.of(it.run, now))).len(),
             venues: BTreeSet::from_iter(venues).len(),
         })
     }

@@ -21,7 +21,6 @@ use utoipa_axum::routes;
 
 use super::index::{Index, IndexedVenue, Run, Screening};
 use super::on_sale::RunOnSale;
-use super::titles::FilmId;
 use super::{Positions, cacheable};
 use crate::directory::VenueKey;
 use crate::response::PreparedResponse;
@@ -50,8 +49,7 @@ struct DayParams {
     #[param(value_type = Option<String>)]
     region: Option<VenueKey>,
     /// Only the showings of this film: its `film`, or its title
-    #[param(value_type = Option<String>)]
-    film: Option<FilmId>,
+    film: Option<String>,
     /// The business day, which begins at 05:00 at each venue. By default, the first of `days`
     #[param(value_type = Option<String>, format = Date)]
     day: Option<BusinessDay>,
@@ -64,6 +62,8 @@ struct DayParams {
 
 impl DayParams {
     fn matching_runs<'a>(&self, index: &'a Index) -> Vec<&'a Run> {
+        let now = Timestamp::now();
+        let films = self.film.as_ref().map(|name| index.film_ids.named(name, now));
         let venues: Vec<&IndexedVenue> = match &self.venue {
             Some(venue) => index.venues.get(&venue.0).into_iter().collect(),
             None => index.venues.values().collect(),
@@ -73,7 +73,7 @@ impl DayParams {
             .into_iter()
             .filter(|venue| self.region.as_ref().is_none_or(|region| region.0 == venue.region_key))
             .flat_map(|venue| &venue.runs)
-            .filter(|run| self.film.as_ref().is_none_or(|film| *film == run.film))
+            .filter(|run| films.as_ref().is_none_or(|films| films.contains(index.film_ids.of(run, now))))
             .map(AsRef::as_ref)
             .collect()
     }
@@ -96,6 +96,10 @@ struct DayShowing<'a> {
     #[serde(skip_serializing_if = "Titles::is_empty")]
     #[schema(value_type = BTreeMap<String, String>, required = false, example = json!({"ko": "종이 달 (3D)"}))]
     titles: &'a Titles,
+    /// The film's age rating, if the showing states one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "15+")]
+    age_rating: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "Lumen Gangnam")]
     venue: Option<&'a str>,
@@ -228,19 +232,21 @@ impl<'a> OpeningReader<'a> {
 
 impl<'a> DayShowing<'a> {
     fn new(
-        index: &Index,
+        index: &'a Index,
         run: &'a Run,
         counter: &'a SeatCounter<'_>,
         showing: &'a Showing,
         seats: SeatCount,
+        now: Timestamp,
     ) -> Self {
         let list = &counter.halls.showings.value;
         Self {
             opening: &run.opening,
             showing: &showing.showing,
-            film: &run.film.0,
+            film: index.film_ids.of(run, now),
             title: &showing.title,
             titles: &showing.titles,
+            age_rating: showing.age_rating.as_deref(),
             venue: showing.venue.as_deref(),
             venue_name: list.names.venue(showing.venue.as_deref()),
             hall: list.hall_name(&showing.plan),
@@ -295,7 +301,7 @@ async fn prepare_day(state: &QueryState, mut params: DayParams) -> Result<Prepar
         let Some((counter, showing)) = reader.on_sale(candidate) else { continue };
         let (seats, position) = counter.count(showing, after.position(counter.partition)).await?;
 
-        showings.push(DayShowing::new(&index, candidate.run, counter, showing, seats));
+        showings.push(DayShowing::new(&index, candidate.run, counter, showing, seats, reader.now));
         openings.entry(counter.opening).or_insert_with(|| SellingOpening::from(counter));
         positions.include(counter.partition, position);
     }

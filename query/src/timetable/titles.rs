@@ -9,26 +9,26 @@ use usher_halls::{names_hall, without_format};
 const HALL_FORMATS: [&str; 10] =
     ["2d", "3d", "4d", "imax", "screenx", "dolby", "atmos", "35mm", "70mm", "아이맥스"];
 
-/// Identifies a film in all its formats and spellings. A title and the id itself give the same id.
+/// Identifies a title in all its formats and spellings. A title and the key itself give the same key.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(from = "String")]
-pub(crate) struct FilmId(pub(super) String);
+pub(crate) struct TitleKey(pub(super) String);
 
-impl From<String> for FilmId {
+impl From<String> for TitleKey {
     fn from(mut title: String) -> Self {
         // Removing the spaces can reveal another format, as in `Dune (Screen X)`.
         loop {
-            let id = film_key(film_title(&title));
-            if id == title {
-                return Self(id);
+            let key = film_key(film_title(&title));
+            if key == title {
+                return Self(key);
             }
-            title = id;
+            title = key;
         }
     }
 }
 
 /// Returns a showing's title without the brackets at its end that name formats.
-pub(super) fn film_title(mut title: &str) -> &str {
+pub(crate) fn film_title(mut title: &str) -> &str {
     while without_format(title) != title {
         title = without_format(title);
     }

@@ -89,6 +89,9 @@ async fn reports_have_one_row_with_the_latest_name_also_for_an_opening_that_is_l
     assert_eq!(Value::from_iter(lines), json!([["Jeju Harbour", money_in_krw(57_000)]]));
 
     let lines = csv_lines(&app, "report?format=csv&by=showing").await;
-    assert!(lines[0].ends_with("\tvenue_name\thall_name"), "{lines:?}");
-    assert!(lines[1].contains("\tJeju\tHall\t") && lines[1].ends_with("\tJeju Harbour\tDolby"), "{lines:?}");
+    assert!(lines[0].ends_with("\tvenue_name\thall_name\tfilm_code\tdistributor"), "{lines:?}");
+    assert!(
+        lines[1].contains("\tJeju\tHall\t") && lines[1].ends_with("\tJeju Harbour\tDolby\t\t"),
+        "{lines:?}"
+    );
 }

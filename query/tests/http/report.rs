@@ -175,9 +175,9 @@ async fn the_revenue_download_leads_with_the_revenue_and_does_not_count_kiosks_a
         lines[0].starts_with("film\tday\tticket_type\tcurrency\trevenue_tickets\trevenue\t"),
         "{lines:?}"
     );
-    assert!(lines[0].ends_with("\thouse_amount"), "{lines:?}");
+    assert!(lines[0].ends_with("\thouse_amount\tfilm_code\tdistributor"), "{lines:?}");
     let sold_by_staff =
-        lines[1..].iter().map(|line| line.rsplit('\t').next().unwrap().parse::<u64>().unwrap());
+        lines[1..].iter().map(|line| line.rsplit('\t').nth(2).unwrap().parse::<u64>().unwrap());
     assert_eq!(sold_by_staff.sum::<u64>(), 14_000);
 }
 
@@ -260,7 +260,7 @@ async fn revenue_includes_every_seller_and_loses_unpaid_tickets_once_their_showi
         );
         assert_eq!(report["collected_by_day"][1]["day"], "2027-03-12");
     }
-    assert!(csv_lines(&app, "report?format=csv").await[1].ends_with("\t4\t7000\t1000\t6000\t0\t8000"));
+    assert!(csv_lines(&app, "report?format=csv").await[1].ends_with("\t4\t7000\t1000\t6000\t0\t8000\t\t"));
 }
 
 #[tokio::test]
@@ -345,9 +345,9 @@ async fn currencies_are_never_added_up_and_an_unknown_price_is_not_zero() {
     assert_eq!(
         csv_lines(&app, "report?format=csv&decimal=comma").await[1..],
         [
-            "Dune\t2027-03-12\t\t\t1\t\t0\t\t0\t\t1\t\t\t\t\t",
-            "Dune\t2027-03-12\t\tEUR\t1\t19,50\t0\t0\t0\t0\t1\t19,50\t19,50\t0\t0\t0",
-            "Dune\t2027-03-12\t\tKRW\t1\t19000\t0\t0\t0\t0\t1\t19000\t19000\t0\t0\t0",
+            "Dune\t2027-03-12\t\t\t1\t\t0\t\t0\t\t1\t\t\t\t\t\t\t",
+            "Dune\t2027-03-12\t\tEUR\t1\t19,50\t0\t0\t0\t0\t1\t19,50\t19,50\t0\t0\t0\t\t",
+            "Dune\t2027-03-12\t\tKRW\t1\t19000\t0\t0\t0\t0\t1\t19000\t19000\t0\t0\t0\t\t",
         ]
     );
 }
@@ -358,19 +358,81 @@ async fn download_has_a_row_per_film_day_and_ticket_type_or_per_showing() {
     assert_eq!(
         csv_lines(&app, "report?format=csv").await,
         [
-            "film\tday\tticket_type\tcurrency\ttickets\tamount\tbox_office_tickets\tbox_office_amount\tunpaid_tickets\tunpaid_amount\trevenue_tickets\trevenue\tpaid_online\tcollected\tdue\tnever_collected",
-            "'=Arrival\t2027-03-12\tAdult\tKRW\t1\t14000\t0\t0\t0\t0\t1\t14000\t14000\t0\t0\t0",
-            "Dune 2\t2027-03-12\tAdult\tKRW\t2\t28000\t1\t14000\t0\t0\t2\t28000\t14000\t14000\t0\t0",
-            "Dune 2\t2027-03-12\tYouth\tKRW\t1\t11000\t0\t0\t0\t0\t1\t11000\t11000\t0\t0\t0",
-            "Dune 2\t2027-03-13\tYouth\tKRW\t1\t8000\t1\t8000\t0\t0\t1\t8000\t8000\t0\t0\t0",
+            "film\tday\tticket_type\tcurrency\ttickets\tamount\tbox_office_tickets\tbox_office_amount\tunpaid_tickets\tunpaid_amount\trevenue_tickets\trevenue\tpaid_online\tcollected\tdue\tnever_collected\tfilm_code\tdistributor",
+            "'=Arrival\t2027-03-12\tAdult\tKRW\t1\t14000\t0\t0\t0\t0\t1\t14000\t14000\t0\t0\t0\t\t",
+            "Dune 2\t2027-03-12\tAdult\tKRW\t2\t28000\t1\t14000\t0\t0\t2\t28000\t14000\t14000\t0\t0\t\t",
+            "Dune 2\t2027-03-12\tYouth\tKRW\t1\t11000\t0\t0\t0\t0\t1\t11000\t11000\t0\t0\t0\t\t",
+            "Dune 2\t2027-03-13\tYouth\tKRW\t1\t8000\t1\t8000\t0\t0\t1\t8000\t8000\t0\t0\t0\t\t",
         ]
     );
     assert_eq!(
         csv_lines(&app, "report?format=csv&by=showing&only=late,unsold").await[1..],
         [
-            "Dune 2\t2027-03-12\t2027-03-13 01:10\tLumen\tHall\tlate\tAdult\tKRW\t1\t14000\t1\t14000\t0\t0\t1\t14000\t0\t14000\t0\t0\tLumen\tHall"
+            "Dune 2\t2027-03-12\t2027-03-13 01:10\tLumen\tHall\tlate\tAdult\tKRW\t1\t14000\t1\t14000\t0\t0\t1\t14000\t0\t14000\t0\t0\tLumen\tHall\t\t"
         ]
     );
+}
+
+/// Returns a cinema that has sold one ticket for each showing, given as its title, film code and distributor.
+async fn cinema_showing(films: &[(&str, Option<&str>, Option<&str>)]) -> TestApp {
+    let showing = |(n, (title, code, distributor)): (u128, &(&str, Option<&str>, Option<&str>))| Showing {
+        film_code: code.map(str::to_owned),
+        distributor: distributor.map(str::to_owned),
+        ..in_seoul(&format!("s{n}"), title, "12T19:00")
+    };
+    let showings = (1..).zip(films).map(showing).collect();
+
+    let app = app_with(OpeningScheduled { showings, ..opening_scheduled() }).await;
+    let sales = (1..).zip(films).flat_map(|(n, _)| sale(n, ANN, &format!("s{n}"), &[ADULT]));
+    app.apply_events("premiere", sales).await;
+    app
+}
+
+/// Returns the film, the tickets, the code and the distributor in each row of a download.
+async fn settlement(app: &TestApp, by: &str) -> Vec<String> {
+    let lines = csv_lines(app, &format!("report?format=csv&by={by}")).await;
+    let columns = ["film", "tickets", "film_code", "distributor"]
+        .map(|name| lines[0].split('\t').position(|it| it == name).unwrap());
+    lines[1..].iter().map(|line| columns.map(|at| line.split('\t').nth(at).unwrap()).join("/")).collect()
+}
+
+#[tokio::test]
+async fn showings_with_one_code_are_one_film_which_a_showing_without_a_code_joins_by_its_title() {
+    let app = cinema_showing(&[
+        ("Dune (3D)", Some("7"), Some("Warner")),
+        ("듄", Some("7"), None),
+        ("DUNE (3D)", None, None),
+    ])
+    .await;
+
+    let films = &get_as_operator(&app, "report").await["films"];
+    assert_eq!(
+        select_fields(films, &["film", "film_code", "distributor", "tickets"]),
+        json!([["Dune", "7", "Warner", 3]])
+    );
+    assert_eq!(settlement(&app, "film").await, ["Dune/3/7/Warner"]);
+    assert_eq!(
+        settlement(&app, "showing").await,
+        ["Dune (3D)/1/7/Warner", "Dune (3D)/1/7/Warner", "듄/1/7/Warner"]
+    );
+}
+
+#[tokio::test]
+async fn two_codes_with_one_title_are_two_films_and_a_showing_without_a_code_joins_neither() {
+    let films = [("Hero", Some("1"), Some("CJ")), ("Hero", Some("2"), Some("NEW")), ("Hero", None, None)];
+    let app = cinema_showing(&films).await;
+
+    assert_eq!(settlement(&app, "film").await, ["Hero/1/1/CJ", "Hero/1/2/NEW", "Hero/1//"]);
+}
+
+#[tokio::test]
+async fn a_film_whose_showings_name_two_distributors_is_settled_with_each_for_its_own() {
+    let films = [("Hero", None, Some("CJ")), ("Hero", None, Some("NEW")), ("Hero", None, None)];
+    let app = cinema_showing(&films).await;
+
+    let films = &get_as_operator(&app, "report").await["films"];
+    assert_eq!(select_fields(films, &["distributor", "tickets"]), json!([[null, 3]]));
+    assert_eq!(settlement(&app, "film").await, ["Hero/1//", "Hero/1//CJ", "Hero/1//NEW"]);
 }
 
 #[tokio::test]

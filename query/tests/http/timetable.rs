@@ -10,7 +10,8 @@ use usher_events::time::Timestamp;
 use crate::chain::{DAY_MINUTES, scheduled, showing_at};
 use crate::fixtures::*;
 use crate::listing::opening_closed;
-use crate::requests::get;
+use crate::requests::{OPERATOR_KEY, get};
+use crate::staff::select_fields;
 use crate::test_app::TestApp;
 
 const NOON: i64 = 12 * 60;
@@ -77,8 +78,7 @@ async fn a_showing_whose_sale_has_ended_is_on_sale_nowhere() {
     let showing = &status["showings"][0];
     assert_eq!([&status["ended"], &showing["sale_ended"], &showing["shares_hall"]], [true; 3]);
 
-    let sales =
-        crate::chain::read(&app, crate::requests::OPERATOR_KEY, "/v1/openings/week/sales/venues").await;
+    let sales = crate::chain::read(&app, OPERATOR_KEY, "/v1/openings/week/sales/venues").await;
     assert_eq!(json!([sales["venues"][0]["seats_left"], sales["venues"][0]["ended"]]), json!([0, true]));
 }
 
@@ -97,6 +97,92 @@ async fn a_film_is_listed_once_for_all_its_formats_if_it_has_a_public_showing_to
             },
         ])
     );
+}
+
+fn coded(id: &str, title: &str, code: &str) -> Showing {
+    Showing { film_code: Some(code.into()), ..film_at("Jeju", id, title, 2) }
+}
+
+/// Paper Moons has a code and two titles, two films are called Hero, and another opening has both titles without codes.
+async fn coded_films() -> TestApp {
+    let rated = |rating: &str, showing| Showing { age_rating: Some(rating.into()), ..showing };
+    let uncoded = |id, title| film_at("Seoul", id, title, 2);
+    let jeju = [
+        rated("15+", coded("moons-1", "Paper Moons (3D)", "A7")),
+        rated("15+", coded("moons-2", "Paper Moons (3D)", "A7")),
+        Showing { distributor: Some("Lumen".into()), ..rated("18+", coded("moons-ko", "종이 달", "A7")) },
+        coded("hero-1", "Hero", "1"),
+        coded("hero-2", "Hero", "2"),
+    ];
+    let seoul = [uncoded("moons", "PAPER MOONS"), uncoded("hero", "Hero"), uncoded("red", "Code: Red")];
+
+    let app = TestApp::new();
+    app.apply_events("jeju", [scheduled(jeju)]).await;
+    app.apply_events("seoul", [scheduled(seoul)]).await;
+    app
+}
+
+#[tokio::test]
+async fn films_are_listed_by_code_and_a_showing_without_one_joins_the_only_coded_film_of_its_title() {
+    let films = &read(&coded_films().await, "/v1/films").await["films"];
+
+    assert_eq!(
+        select_fields(films, &["film", "title", "film_code", "age_rating", "distributor", "showings"]),
+        json!([
+            ["code:1", "Hero", "1", null, null, 1],
+            ["code:2", "Hero", "2", null, null, 1],
+            ["code:A7", "Paper Moons", "A7", "15+", "Lumen", 4],
+            ["code:red", "Code: Red", null, null, null, 1],
+            ["hero", "Hero", null, null, null, 1],
+        ])
+    );
+}
+
+#[tokio::test]
+async fn an_id_selects_one_film_and_a_title_selects_all_films_that_have_it() {
+    let app = coded_films().await;
+    let moons = ["moons-1", "moons-2", "moons-ko", "moons"];
+
+    for (film, showings) in [
+        ("code:A7", &moons[..]),
+        ("papermoons", &moons),
+        ("Paper%20Moons%20(2D)", &moons),
+        ("code:2", &["hero-2"]),
+        ("hero", &["hero"]),
+        ("Hero", &["hero-1", "hero-2", "hero"]),
+        ("Code:%20Red", &["red"]),
+        ("code:9", &[]),
+    ] {
+        let found = read(&app, &format!("/v1/timetable?film={film}")).await;
+        assert_eq!(values(&found["showings"], "/showing"), showings, "{film}");
+    }
+
+    let found = read(&app, "/v1/timetable?film=papermoons").await;
+    assert_eq!(
+        select_fields(&found["showings"], &["film", "age_rating"]),
+        json!([["code:A7", "15+"], ["code:A7", "15+"], ["code:A7", "18+"], ["code:A7", null]])
+    );
+}
+
+#[tokio::test]
+async fn staff_find_the_other_showings_of_a_film_by_its_title_and_code() {
+    let app = coded_films().await;
+
+    for (query, showings) in [
+        ("film=Paper%20Moons", &["moons-1", "moons-2", "moons-ko", "moons"][..]),
+        ("film_code=A7", &["moons-1", "moons-2", "moons-ko", "moons"]),
+        ("film=Hero&film_code=2", &["hero-2"]),
+        ("film=Hero", &["hero-1", "hero-2", "hero"]),
+        ("film=Code:%20Red&film_code=9", &["red"]),
+    ] {
+        let found = crate::chain::read(&app, OPERATOR_KEY, &format!("/v1/showings?{query}")).await;
+        let openings = found["openings"].as_array().unwrap().iter();
+        assert_eq!(
+            Vec::from_iter(openings.flat_map(|it| values(&it["showings"], "/showing"))),
+            showings,
+            "{query}"
+        );
+    }
 }
 
 #[tokio::test]

@@ -144,6 +144,7 @@ fn elaborate_opening() -> Value {
             "showing": "evening", "title": "Evening", "titles": {"ko": "저녁"}, "plan": "hall",
             "starts_at": from_now(86_400), "ends_at": from_now(90_000), "time_zone": "Asia/Seoul",
             "venue": "Lumen", "region": "Seoul", "external_id": "e-1",
+            "film_code": "20361234", "age_rating": "15+", "distributor": "Lumen Pictures", "price_basis": "own",
             "prices": {"category_prices": {"All": won}, "seat_prices": {"S2": won}, "ticket_types": ticket_types},
         }],
     })

@@ -11,7 +11,7 @@ use super::showings::ShowingFacts;
 use super::{Row, Table, TableSource, time_cell};
 use crate::history::{Booking, Hold};
 
-const ADDED_IN_V3: &[&str] = &["film", "film_key", "venue_name", "hall_name"];
+const ADDED_IN_V3: &[&str] = &["film", "film_key", "venue_name", "hall_name", "film_code", "distributor"];
 
 const COLUMNS: &[(&str, ColumnType)] = &[
     ("showing", Text),
@@ -47,6 +47,8 @@ const COLUMNS: &[(&str, ColumnType)] = &[
     ("checked_in_at", Time),
     ("venue_name", Text),
     ("hall_name", Text),
+    ("film_code", Text),
+    ("distributor", Text),
 ];
 
 /// A seat that a booking has, or had until a cancellation.
@@ -127,6 +129,8 @@ fn seat_row(
         source.checked_in_at(booking, &seat).filter(|_| cancellation.is_none()).into(),
         facts.venue_name.into(),
         facts.hall_name.into(),
+        facts.film_code.into(),
+        facts.distributor.into(),
     ]);
     Some(row)
 }
@@ -136,7 +140,7 @@ pub(super) fn booked_seats_table(source: &TableSource) -> Table<'_> {
     let showings = ShowingFacts::of_all(&source.history);
     let seats = source.history.sales.bookings.iter().flat_map(|booking| seats_of(source, booking));
     let rows = seats.filter_map(move |seat| seat_row(source, &labels, &showings, seat));
-    Table::with_added_columns(&source.history, "booked_seats_v3", COLUMNS, 2, rows)
+    Table::with_added_columns(&source.history, "booked_seats_v3", COLUMNS, 4, rows)
 }
 
 pub(super) fn booked_seats_v2(source: &TableSource) -> Table<'_> {

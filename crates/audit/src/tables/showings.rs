@@ -1,7 +1,7 @@
 //! Builds the table of showings, and describes a showing for other tables.
 
 use usher_events::calendar::{business_day_at, showing_end};
-use usher_events::film::{FilmNames, film_key};
+use usher_events::film::{OpeningFilms, film_key};
 use usher_events::policy::Policy;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
@@ -22,6 +22,8 @@ pub(super) struct ShowingFacts<'a> {
     pub(super) business_day: Cell,
     pub(super) film: String,
     pub(super) film_key: String,
+    pub(super) film_code: Option<&'a str>,
+    pub(super) distributor: Option<&'a str>,
     time_zone: Option<&'a str>,
 }
 
@@ -29,7 +31,7 @@ impl<'a> ShowingFacts<'a> {
     /// Returns the facts of each showing, by showing index.
     pub(super) fn of_all(history: &'a History) -> Vec<Self> {
         let policy = history.policies().last().map(|(_, policy)| policy.clone()).unwrap_or_default();
-        let films = FilmNames::new(history.halls.showings.iter().map(|shown| &shown.showing));
+        let films = OpeningFilms::new(history.halls.showings.iter().map(|shown| &shown.showing));
         history.halls.showings.iter().map(|shown| Self::new(&history.halls, shown, &policy, &films)).collect()
     }
 
@@ -37,7 +39,7 @@ impl<'a> ShowingFacts<'a> {
         halls: &'a Halls,
         ShowingState { showing, hall, .. }: &'a ShowingState,
         policy: &Policy,
-        films: &FilmNames,
+        films: &OpeningFilms<'a>,
     ) -> Self {
         let time_zone = showing.time_zone.as_deref();
         let venue = showing.venue.as_deref();
@@ -48,8 +50,10 @@ impl<'a> ShowingFacts<'a> {
             hall_name: halls.names.hall(venue, hall).unwrap_or(hall),
             ends_at: time_cell(showing_end(showing, policy)),
             business_day: day_text(showing.starts_at, time_zone).into(),
-            film: films.of(showing),
+            film: films.spelling(&showing.title),
             film_key: film_key(&showing.title),
+            film_code: films.film_of(showing).code(),
+            distributor: films.distributor_of(showing),
             time_zone,
         }
     }
@@ -103,6 +107,9 @@ pub(super) fn showings_table(source: &TableSource) -> Table<'_> {
             facts.hall_name.into(),
             showing.shares_hall.into(),
             showing.sale_ended.into(),
+            showing.film_code.clone().into(),
+            showing.age_rating.clone().into(),
+            showing.distributor.clone().into(),
         ];
         row
     };
@@ -133,7 +140,10 @@ pub(super) fn showings_table(source: &TableSource) -> Table<'_> {
         ("hall_name", Text),
         ("shares_hall", Yes),
         ("sale_ended", Yes),
+        ("film_code", Text),
+        ("age_rating", Text),
+        ("distributor", Text),
     ];
     let rows = (0..).zip(&history.halls.showings).zip(source.guest_counts()).map(row);
-    Table::with_added_columns(history, "showings_v2", columns, 4, rows)
+    Table::with_added_columns(history, "showings_v2", columns, 7, rows)
 }

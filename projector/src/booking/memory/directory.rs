@@ -81,6 +81,9 @@ impl BookingSummary {
             external_id: showing.external_id.clone(),
             shares_hall: showing.shares_hall,
             sale_ended: showing.sale_ended,
+            film_code: showing.film_code.clone(),
+            age_rating: showing.age_rating.clone(),
+            distributor: showing.distributor.clone(),
         })
     }
 }

@@ -32,7 +32,7 @@ const PROGRESS_SQL: &str = "
 const SLOTS_SQL: &str = "
     SELECT to_json(slot)::text FROM (
         SELECT opening, showing, title, plan, hall, venue, time_zone, starts_at, ends_at, external_id, shares_hall,
-               sale_ended
+               sale_ended, film_code, age_rating, distributor
         FROM directory_showings shown, LATERAL (
             SELECT hall, hall_key FROM directory_halls WHERE opening = shown.opening AND plan = shown.plan LIMIT 1
         ) halls

@@ -261,3 +261,33 @@ async fn titles_that_differ_in_case_and_spacing_are_one_film_in_sql_and_the_expo
     );
     database.remove().await;
 }
+
+#[tokio::test]
+async fn a_ticket_gets_its_films_code_and_distributor_from_another_showing_until_that_is_ambiguous() {
+    let mut cinema = Cinema::new(0);
+    cinema.sell(Seller::Staff, 1);
+    let mut films_after_adding = async |id: &str, hour: u32, code: &str| {
+        let starts_at = cinema.sale.now.plus_s(hour * 3_600);
+        let showing = json!({"showing": id, "title": "EVENING", "starts_at": starts_at, "plan": "hall-1",
+                             "film_code": code, "age_rating": "15+", "distributor": "Lumen"});
+        let showing = serde_json::from_value(showing).unwrap();
+        cinema.sale.submit(staff(), Command::AddShowing { showing, start_offset_s: 0 });
+
+        let database = database_with(&cinema.sale).await;
+        let query =
+            "SELECT film_code, distributor, (SELECT count(age_rating) FROM analytics.showings_v2) AS rated
+                     FROM analytics.booked_seats_v3";
+        let rows = query_json_rows(&database, query).await;
+        database.remove().await;
+        rows
+    };
+
+    assert_eq!(
+        films_after_adding("late", 0, "7").await,
+        [json!({"film_code": "7", "distributor": "Lumen", "rated": 1})]
+    );
+    assert_eq!(
+        films_after_adding("remake", 1, "8").await,
+        [json!({"film_code": null, "distributor": null, "rated": 2})]
+    );
+}

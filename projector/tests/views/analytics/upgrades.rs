@@ -28,7 +28,7 @@ const VENUE_PAYMENTS_MIGRATION: i64 = 30;
 const PAYMENT_TIMES_MIGRATION: i64 = 34;
 const PAYMENT_METHODS_MIGRATION: i64 = 48;
 const EXCHANGES_MIGRATION: i64 = 51;
-const HALL_MIGRATIONS: [i64; 3] = [54, 55, 58];
+const HALL_MIGRATIONS: [i64; 5] = [54, 55, 58, 61, 62];
 pub(crate) const LAST_MIGRATION_BEFORE_INDEXES: i64 = 42;
 
 /// Applies only the migrations that add the tables of venue payments, so that the current projections can write to a database with an older
@@ -39,7 +39,7 @@ pub(crate) async fn add_venue_payment_tables(database: &PostgresDatabase) {
     }
 }
 
-/// Like [`add_venue_payment_tables`], for what the projections store about halls and their seats.
+/// Like [`add_venue_payment_tables`], for what the projections store about halls, their seats and their showings.
 pub(crate) async fn add_hall_tables(database: &PostgresDatabase) {
     for version in HALL_MIGRATIONS {
         apply_early(database, version).await;
@@ -65,7 +65,8 @@ pub(crate) async fn database_migrated_to(version: i64) -> PostgresDatabase {
 /// Returns a view's rows, without the columns that release 0.10.0 appended.
 async fn rows_with_older_columns(database: &PostgresDatabase, view: &str) -> Vec<Value> {
     let query = format!(
-        "SELECT to_jsonb(v) - '{{venue_name,hall_name,shares_hall,sale_ended}}'::text[] AS row FROM analytics.{view} v"
+        "SELECT to_jsonb(v) - '{{venue_name,hall_name,shares_hall,sale_ended,film_code,age_rating,distributor}}'::text[] AS row
+         FROM analytics.{view} v"
     );
     let query = format!("SELECT row FROM ({query}) rows ORDER BY row::text");
     sqlx::query_scalar(AssertSqlSafe(query)).fetch_all(&database.pool).await.unwrap()

@@ -5,7 +5,7 @@ use usher_events::calendar::business_day;
 use usher_events::ids::OpeningId;
 use usher_http::problem::Problem;
 
-use super::totals::{film_namer, group, local_start};
+use super::totals::{ReportFilms, group, local_start};
 use crate::seats::only::ShowingFilter;
 use crate::staff::sales::takings::Takings;
 use crate::staff::sales::tickets::{ShowingTickets, Subtotal};
@@ -15,8 +15,9 @@ use crate::state::QueryState;
 
 const FILM_COLUMNS: [&str; 2] = ["film", "day"];
 const SHOWING_COLUMNS: [&str; 6] = ["film", "day", "start", "venue", "hall", "showing"];
-/// They come last, because scripts rely on the positions of the other columns.
+/// These two come last, because scripts rely on the positions of the other columns.
 const NAME_COLUMNS: [&str; 2] = ["venue_name", "hall_name"];
+const DETAIL_COLUMNS: [&str; 2] = ["film_code", "distributor"];
 const KIND_COLUMNS: [&str; 2] = ["ticket_type", "currency"];
 const FIGURE_COLUMNS: [&str; 14] = [
     "tickets",
@@ -59,7 +60,7 @@ impl FigureSet {
 #[derive(Debug, Clone, Copy, Default, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(super) enum Grouping {
-    /// Film and day.
+    /// Film, day and distributor.
     #[default]
     Film,
     Showing,
@@ -75,13 +76,18 @@ pub(super) async fn table(
     decimal: DecimalSeparator,
 ) -> Result<Table, Problem> {
     let booked = sales.showings.iter().filter(|showing| !showing.tickets().is_empty());
-    let film_of = film_namer(&sales.showings);
+    let films = ReportFilms::new(&sales.showings);
 
     let mut rows = Vec::new();
     let (name, group_columns, name_columns) = match grouping {
         Grouping::Film => {
-            for ((film, day), showings) in group(booked, |it| (film_of(it), business_day(local_start(it)))) {
-                rows.extend(ticket_rows(&[film, day.to_string()], &showings, figure_set, decimal));
+            let groups = group(booked, |it| {
+                (films.named_film_of(it), business_day(local_start(it)), films.all.distributor_of(it))
+            });
+            for (((name, film), day, distributor), showings) in groups {
+                let details = [film.code(), distributor].map(|text| format_cell(&text));
+                let sold = ticket_rows(&[name, day.to_string()], &showings, figure_set, decimal);
+                rows.extend(sold.into_iter().map(|row| [&row[..], &details].concat()));
             }
             ("sales-by-film", FILM_COLUMNS.as_slice(), &[][..])
         }
@@ -89,7 +95,9 @@ pub(super) async fn table(
             let listed = booked.filter(|showing| only.includes(&showing.info.showing));
             let partition = state.partition_of(opening);
             let names = state.with_current_names(state.shown_names(opening, partition).await?).await;
-            for ((film, start), showings) in group(listed, |it| (film_of(it), local_start(it))) {
+            for ((film, start), showings) in
+                group(listed, |it| (films.all.spelling(&it.title), local_start(it)))
+            {
                 for showing in showings {
                     let plan = state.plan_summary(opening, partition, &showing.info.plan).await?;
                     let cells = [
@@ -106,15 +114,19 @@ pub(super) async fn table(
                     let new_hall = names.hall(venue, hall.unwrap_or(showing.info.plan.as_str()));
                     let shown =
                         [names.venue(venue).or(venue), new_hall.or(hall)].map(|name| format_cell(&name));
+                    let details =
+                        [films.all.film_of(&*showing.info).code(), films.all.distributor_of(&*showing.info)]
+                            .map(|text| format_cell(&text));
                     let sold = ticket_rows(&cells, &[showing], figure_set, decimal);
-                    rows.extend(sold.into_iter().map(|row| [&row[..], &shown].concat()));
+                    rows.extend(sold.into_iter().map(|row| [&row[..], &shown, &details].concat()));
                 }
             }
             ("sales-by-showing", SHOWING_COLUMNS.as_slice(), NAME_COLUMNS.as_slice())
         }
     };
 
-    let columns = [group_columns, &KIND_COLUMNS, figure_set.select(&FIGURE_COLUMNS), name_columns].concat();
+    let figure_columns = figure_set.select(&FIGURE_COLUMNS);
+    let columns = [group_columns, &KIND_COLUMNS, figure_columns, name_columns, &DETAIL_COLUMNS].concat();
     Ok(Table { name, columns, numeric_columns: &FIGURE_COLUMNS, rows })
 }
 

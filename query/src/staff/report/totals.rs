@@ -1,27 +1,36 @@
-//! Ticket sales by film and by day. A film is a showing's title, and the day is the venue's business day.
+//! Ticket sales by film and by day. The day is the venue's business day.
 
 use std::collections::BTreeMap;
 
 use jiff::civil::{Date, DateTime};
 use serde::Serialize;
 use usher_events::calendar::{business_day, local_time};
-use usher_events::film::FilmNames;
+use usher_events::film::{Film, OpeningFilms};
 use usher_events::plan::{Showing, Titles};
 use utoipa::ToSchema;
 
 use crate::staff::sales::ShowingSales;
 use crate::staff::sales::tickets::{Subtotal, TicketTotals, add_missing_titles};
+use crate::timetable::film_title;
 
-/// The booked seats of all showings that have the same title.
+/// The booked seats of all showings that have the same film code, or else the same title.
 #[derive(Serialize, ToSchema)]
 pub(super) struct FilmSales {
-    /// The showings' title.
+    /// The showings' title, without its format if the film has a code. Two films can have the same one.
     #[schema(example = "Northern Lights")]
     film: String,
     /// Translations of the title, if any.
     #[serde(skip_serializing_if = "Titles::is_empty")]
     #[schema(value_type = BTreeMap<String, String>, required = false, example = json!({"ko": "노던 라이츠"}))]
     titles: Titles,
+    /// The film's code, if known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "20361234")]
+    film_code: Option<String>,
+    /// The film's distributor. Omitted if its showings name none, or several.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Lumen Pictures")]
+    distributor: Option<String>,
     #[serde(flatten)]
     totals: TicketTotals,
     /// The film's booked seats by the business day of their showing, earliest first.
@@ -59,14 +68,24 @@ pub(super) fn collected_by_day(showings: &[ShowingSales]) -> Vec<DayCollection> 
 
 /// Returns the sales of every film that has a showing, ordered by title. A film without bookings has no days.
 pub(super) fn by_film(showings: &[ShowingSales]) -> Vec<FilmSales> {
-    let film_sales = |(film, showings): (String, Vec<&ShowingSales>)| {
+    let films = ReportFilms::new(showings);
+    let film_sales = |((name, film), showings): (_, Vec<&ShowingSales>)| {
         let mut titles = Titles::new();
         showings.iter().for_each(|showing| add_missing_titles(&mut titles, &showing.info.titles));
-        FilmSales { film, titles, totals: totals(&showings), days: by_day(showings) }
+        titles.values_mut().for_each(|title| *title = name_of(&film, title).to_owned());
+
+        FilmSales {
+            film: name,
+            titles,
+            film_code: film.code().map(str::to_owned),
+            distributor: films.all.only_distributor(&film).map(str::to_owned),
+            totals: totals(&showings),
+            days: by_day(showings),
+        }
     };
     // List a cancelled showing while it still has bookings: the writer cancels the showing before its bookings.
     let listed = showings.iter().filter(|showing| !showing.info.cancelled || !showing.tickets().is_empty());
-    group(listed, film_namer(showings)).into_iter().map(film_sales).collect()
+    group(listed, |showing| films.named_film_of(showing)).into_iter().map(film_sales).collect()
 }
 
 /// Returns the sales of each day that has any, earliest first.
@@ -82,7 +101,7 @@ fn totals(showings: &[&ShowingSales]) -> TicketTotals {
 
 pub(super) fn group<'a, Key: Ord>(
     showings: impl IntoIterator<Item = &'a ShowingSales>,
-    key_of: impl Fn(&Showing) -> Key,
+    key_of: impl Fn(&'a Showing) -> Key,
 ) -> BTreeMap<Key, Vec<&'a ShowingSales>> {
     let mut groups = BTreeMap::<_, Vec<_>>::new();
     for showing in showings {
@@ -91,10 +110,35 @@ pub(super) fn group<'a, Key: Ord>(
     groups
 }
 
-/// Returns a function that maps any of `showings` to its film's name.
-pub(super) fn film_namer(showings: &[ShowingSales]) -> impl Fn(&Showing) -> String + use<> {
-    let names = FilmNames::new(showings.iter().map(|showing| &*showing.info));
-    move |showing: &Showing| names.of(showing)
+/// An opening's films, each named after its first showing.
+pub(super) struct ReportFilms<'a> {
+    pub(super) all: OpeningFilms<'a>,
+    names: BTreeMap<Film<'a>, String>,
+}
+
+impl<'a> ReportFilms<'a> {
+    pub(super) fn new(showings: &'a [ShowingSales]) -> Self {
+        let showings = showings.iter().map(|showing| &*showing.info);
+        let all = OpeningFilms::new(showings.clone());
+
+        let mut names = BTreeMap::new();
+        for showing in showings {
+            let name = |film: &Film<'_>| name_of(film, &all.spelling(&showing.title)).to_owned();
+            names.entry(all.film_of(showing)).or_insert_with_key(name);
+        }
+        Self { all, names }
+    }
+
+    /// Returns a showing's film after its name, so that films sort by name.
+    pub(super) fn named_film_of(&self, showing: &'a Showing) -> (String, Film<'a>) {
+        let film = self.all.film_of(showing);
+        (self.names.get(&film).unwrap_or(&showing.title).clone(), film)
+    }
+}
+
+/// A code covers all of a film's formats, so its name must not claim one.
+fn name_of<'a>(film: &Film<'_>, title: &'a str) -> &'a str {
+    if film.code().is_some() { film_title(title) } else { title }
 }
 
 pub(super) fn local_start(showing: &Showing) -> DateTime {

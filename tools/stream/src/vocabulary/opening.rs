@@ -83,6 +83,15 @@ pub struct ShowingDetails {
     /// Whether staff ended the sale for good. Bookings stay valid. Omitted if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub sale_ended: bool,
+    /// The film's code. Omitted if unknown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub film_code: Option<String>,
+    /// The film's age rating. Omitted if unknown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub age_rating: Option<String>,
+    /// The film's distributor. Omitted if unknown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub distributor: Option<String>,
 }
 
 impl ShowingDetails {
@@ -105,6 +114,9 @@ impl ShowingDetails {
             prices: showing.prices,
             shares_hall: showing.shares_hall,
             sale_ended: showing.sale_ended,
+            film_code: showing.film_code,
+            age_rating: showing.age_rating,
+            distributor: showing.distributor,
         }
     }
 }

@@ -33,7 +33,14 @@ fn sale_with(events: impl IntoIterator<Item = Event>) -> Vec<StoredRecord> {
 fn import() -> Event {
     let scheduled = sale_with([])[1].record.event().unwrap();
     let evening = showings_in(&scheduled)[0].clone();
-    let late = Showing { showing: "late".parse().unwrap(), shares_hall: true, ..evening.clone() };
+    let late = Showing {
+        showing: "late".parse().unwrap(),
+        shares_hall: true,
+        film_code: Some("7".into()),
+        age_rating: Some("15+".into()),
+        distributor: Some("Lumen".into()),
+        ..evening.clone()
+    };
     let seats = [(late.showing.clone(), NewSeats::Added)].into();
     ShowingsChanged {
         at: scheduled.at(),
@@ -53,7 +60,9 @@ fn an_import_has_the_events_of_its_parts_with_distinct_ids() {
     };
     assert_eq!(contents(&whole), contents(&split));
     assert!(whole.is_sorted_by(|one, next| one["sequence"].as_str() < next["sequence"].as_str()));
-    assert_eq!(data_of(&whole, "showing.added")[1]["shares_hall"], true);
+    let added = data_of(&whole, "showing.added")[1];
+    assert_eq!(added["shares_hall"], true);
+    assert_eq!([&added["film_code"], &added["age_rating"], &added["distributor"]], ["7", "15+", "Lumen"]);
     assert_eq!(data_of(&whole, "showing.changed")[0]["sale_ended"], true);
 }
 
