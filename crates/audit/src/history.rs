@@ -227,7 +227,9 @@ impl History {
 
         self.record_venue_wishes(valid_record);
         self.record_taken_set_aside_seats(when, event);
-        self.actions.count_record(&headers.actor);
+        if !event.parts().all(|part| self.changes_no_setting(&part)) {
+            self.actions.count_record(&headers.actor);
+        }
         if matches!(**event, Event::ShowingsChanged(_)) {
             event.parts().for_each(|part| self.apply_part(valid_record, when, &Arc::new(part.into_owned())));
         } else {
@@ -253,10 +255,15 @@ impl History {
         self.record_showing_release(when, &headers.actor, event);
         let changed = showings_in(event).first().and_then(|showing| self.halls.find(&showing.showing));
         let former = changed.and_then(|index| self.halls.showing_at(index)).cloned();
+        let is_action = !self.changes_no_setting(event);
         let added = self.halls.apply(event);
 
         let entries = ledger::entries(event, Some(ActorHeader::parse(&headers.actor)));
-        let actions = self.record_actions(when, &headers.actor, event, &entries, former.as_ref());
+        let actions = if is_action {
+            self.record_actions(when, &headers.actor, event, &entries, former.as_ref())
+        } else {
+            &[]
+        };
         let is_intervention = actions.iter().any(Action::is_intervention);
 
         self.apply_queue_event(when, event, &headers.actor);

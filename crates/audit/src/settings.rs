@@ -151,6 +151,7 @@ classify!(OpeningRescheduled except at {
     poster:    Text Notice   -,
 });
 
+// The price basis and the import mark only guide later imports and price changes.
 classify!(Showing except showing price_basis import_mark {
     starts_at:   Time   ShowingTime         -,
     ends_at:     Time   ShowingTime         -,

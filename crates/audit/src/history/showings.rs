@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use usher_events::calendar::{BusinessDay, business_day_at};
+use usher_events::event::Event;
 use usher_events::ids::ShowingId;
 use usher_events::plan::Showing;
 use usher_events::prices::Prices;
@@ -83,6 +84,15 @@ impl History {
         let versions = self.halls.find(&after.showing).into_iter().flat_map(|at| self.showing_versions(at));
         let before = versions.take_while(|(earlier, _)| earlier.when < when).last();
         before.map(|(_, before)| before.differences(after)).unwrap_or_default()
+    }
+
+    /// Whether `event`, which has not been applied yet, changes only a showing's price basis or import mark. That affects
+    /// nobody, so it is not listed as an action.
+    pub(super) fn changes_no_setting(&self, event: &Event) -> bool {
+        let Event::ShowingChanged(event) = event else { return false };
+        let before = self.halls.find(&event.showing.showing).and_then(|at| self.halls.showing_at(at));
+
+        before.is_some_and(|before| before.showing.differences(&event.showing).is_empty())
     }
 
     /// Whether `hold` had a slow payment, and its showing no longer accepted slow payments at `when`.

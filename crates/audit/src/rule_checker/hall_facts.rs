@@ -8,6 +8,7 @@ use usher_events::event::HallFactsStated;
 use usher_events::halls::{HallFacts, HallKey, HallPlace, PlaceKey, ShownName, StandardPrices, hall_key};
 use usher_events::ids::{PlanName, SeatId};
 use usher_events::plan::Showing;
+use usher_events::prices::PriceBasis;
 use usher_events::venues::{name_key, venue_key};
 
 use super::check::{ActorKind, EventCheck, MAX_ITEMS_PER_EVENT};
@@ -199,6 +200,7 @@ impl SaleState {
         let day = business_day_at(showing.starts_at, showing.time_zone.as_deref());
         if let Some(standard) = StandardPrices::on(self.standards_for(hall, showing.venue.as_deref()), day) {
             check.expect_field("showing.prices", &showing.prices, &standard.prices);
+            check.expect_field("showing.price_basis", &showing.price_basis, &Some(PriceBasis::Standard));
         }
     }
 

@@ -7,7 +7,7 @@ use garde::Validate;
 use jiff::tz::{TimeZone, TimeZoneDatabase};
 use usher_events::plan::{Plan, Showing, Titles};
 use usher_events::policy::{Join, Phase, Policy};
-use usher_events::prices::Prices;
+use usher_events::prices::{PriceBasis, Prices};
 use usher_events::text;
 use usher_events::time::Timestamp;
 
@@ -69,9 +69,15 @@ impl EventCheck<'_> {
 
     pub(super) fn validate_showing(&mut self, showing: &Showing) {
         self.validate_titles(&showing.title, &showing.titles);
-        for text in [&showing.venue, &showing.region, &showing.external_id] {
+        let place = [&showing.venue, &showing.region, &showing.external_id];
+        let film = [&showing.film_code, &showing.age_rating, &showing.distributor];
+        for text in place.into_iter().chain(film).chain([&showing.import_mark]) {
             self.validate_text(text.as_ref());
         }
+        if let Some(PriceBasis::Band(band)) = &showing.price_basis {
+            self.validate_text(Some(band));
+        }
+
         self.validate_time_zone(showing.time_zone.as_deref());
         showing.ends_at.into_iter().chain([showing.starts_at]).for_each(|time| self.validate_date(time));
         self.require_valid_input(

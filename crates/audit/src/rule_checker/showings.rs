@@ -70,7 +70,17 @@ fn gets_new_seats(event: &Event, showing: &Showing) -> bool {
 
 /// Whether a showing can get new seats in this way only by reusing the id of a cancelled one.
 fn must_be_added_again(before: &Showing, after: &Showing) -> bool {
-    after.plan == before.plan || before.sale_ended && !after.sale_ended
+    after.plan == before.plan
+        || before.sale_ended && !after.sale_ended
+        || !keeps_basis_and_mark(before, after)
+}
+
+/// A change can replace a price basis or an import mark. It can remove only the basis, together with the prices.
+fn keeps_basis_and_mark(before: &Showing, after: &Showing) -> bool {
+    let loses_prices = after.prices.is_empty() && !before.prices.is_empty();
+
+    (after.price_basis.is_some() || before.price_basis.is_none() || loses_prices)
+        && (after.import_mark.is_some() || before.import_mark.is_none())
 }
 
 impl SaleState {
@@ -184,6 +194,7 @@ impl SaleState {
         shown.key = shown.hall.key(after.venue.as_deref());
         check.require(*after != before, "a change");
         check.require(after.sale_ended || !before.sale_ended, "that a sale which has ended stays ended");
+        check.require(keeps_basis_and_mark(&before, after), "that a price basis and an import mark are kept");
         check.expect_field("showing.plan", &after.plan, &before.plan);
         check.expect_field("showing.released", &after.released, &before.released);
         validate_changed_details(check, &before, after);
@@ -230,7 +241,7 @@ impl SaleState {
         let is_added_again = old.showing.cancelled && is_unsold && !self.is_closed();
         check.require(
             is_added_again || !must_be_added_again(&old.showing, after),
-            "another plan, and that a sale which has ended stays ended",
+            "another plan, and that the end of a sale, a price basis and an import mark are kept",
         );
         check.require(!after.cancelled, "a showing that is not cancelled");
         check.expect_field("fresh", &event.fresh, &is_unsold);

@@ -7,6 +7,7 @@ use usher_audit::tables::{Cell, TableSource};
 use usher_audit::validation::{LogValidator, RecordClass};
 use usher_audit::why::Explainer;
 use usher_events::ids::Ticket;
+use usher_events::prices::PriceBasis;
 use usher_opening::{Command, ShowingBatch, ShowingChange, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, staff};
 
@@ -68,6 +69,31 @@ fn the_report_lists_each_showing_of_a_batch_and_each_fact_under_the_new_names() 
         assert!(page.contains(sentence), "{sentence}");
     }
     assert!(!report(&sale, true).contains("torn by Lee"));
+}
+
+#[test]
+fn the_report_lists_a_new_age_rating_but_not_a_new_price_basis_or_import_mark() {
+    let mut sale = renamed_sale();
+    let mut report_after = |patch| {
+        sale.submit(
+            staff(),
+            Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false },
+        );
+        let page = report(&sale, false);
+        let (_, actions) = page.split_once(r#"id="hand""#).unwrap();
+        actions.split_once("</section>").unwrap().0.to_owned()
+    };
+
+    let rated =
+        report_after(ShowingPatch { age_rating: Some(Some("15+".to_owned())), ..ShowingPatch::default() });
+    assert!(rated.contains("age rating") && rated.contains("15+"), "{rated}");
+
+    let noted = ShowingPatch {
+        price_basis: Some(PriceBasis::Own),
+        import_mark: Some("a mark".to_owned()),
+        ..ShowingPatch::default()
+    };
+    assert_eq!(report_after(noted), rated);
 }
 
 #[test]

@@ -114,7 +114,7 @@ fn classify_mutant(
 type IsVariant = fn(&Event, &Oracle) -> bool;
 
 /// Variants of events that have rules of their own. Each gets its own mutants, because it may be rare among its type.
-const VARIANTS: [(&str, IsVariant); 26] = [
+const VARIANTS: [(&str, IsVariant); 28] = [
     ("Seats serviced", |event, before| {
         matches!(event, Event::SeatsBlocked(_)) && before.opening.seat_service_command().is_some()
     }),
@@ -124,6 +124,8 @@ const VARIANTS: [(&str, IsVariant); 26] = [
     ("Blocked, some kept", |event, _| matches!(event, Event::SeatsBlocked(it) if !it.kept.is_empty())),
     ("Names stated", |event, _| matches!(event, Event::HallFactsStated(it) if !it.facts.names.is_empty())),
     ("Hall shared", |event, _| matches!(event, Event::ShowingChanged(it) if it.showing.shares_hall)),
+    ("Price basis", |event, _| showings_in(event).iter().any(|it| it.price_basis.is_some())),
+    ("Import mark", |event, _| showings_in(event).iter().any(|it| it.import_mark.is_some())),
     ("Sale ended", |event, _| showings_in(event).iter().any(|it| it.sale_ended)),
     (
         "Booked by exchange",

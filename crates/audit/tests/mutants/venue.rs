@@ -126,6 +126,7 @@ pub(crate) fn random_showing(rng: &mut StdRng, id: &str, plan: &str) -> Showing 
         showing["prices"] = json!(random_prices(rng));
         (showing["time_zone"], showing["ends_at"]) = (json!("Asia/Seoul"), json!(time_at(starts_s + 30)));
         (showing["titles"], showing["venue"]) = (json!({"ko": "오늘 밤"}), json!("Lumière"));
+        (showing["price_basis"], showing["import_mark"]) = (json!("own"), json!("imported"));
     }
     serde_json::from_value(showing).unwrap()
 }

@@ -5,6 +5,7 @@ use rand::seq::IndexedRandom;
 use serde_json::json;
 use usher_events::halls::{HallFacts, ShownName};
 use usher_events::ids::{Actor, ShowingId, Ticket};
+use usher_events::prices::PriceBasis;
 use usher_opening::{Command, ShowingBatch, ShowingChange, ShowingPatch};
 
 use super::HistoryGenerator;
@@ -53,9 +54,22 @@ impl HistoryGenerator {
         let rng = &mut self.rng;
         let no_patch = ShowingPatch::default();
         match rng.random_range(0..16) {
-            0..4 => ShowingPatch { title: Some(format!("Film {}", rng.random_range(0..9))), ..no_patch },
+            0..4 => {
+                let film = rng.random_range(0..9);
+                let detail = |text: &str| (film % 2 == 0).then(|| Some(text.to_owned()));
+                ShowingPatch {
+                    title: Some(format!("Film {film}")),
+                    film_code: detail("7"),
+                    age_rating: detail("15+"),
+                    distributor: detail("Lumen"),
+                    price_basis: (film < 5).then(|| PriceBasis::Band("Weekend".to_owned())),
+                    ..no_patch
+                }
+            }
             4..8 => {
-                ShowingPatch { starts_at: Some(venue::time_at(rng.random_range(900..9_000))), ..no_patch }
+                let starts_s = rng.random_range(900..9_000);
+                let import_mark = Some(format!("at {starts_s}"));
+                ShowingPatch { starts_at: Some(venue::time_at(starts_s)), import_mark, ..no_patch }
             }
             8..11 => {
                 ShowingPatch { plan: PLAN_NAMES.choose(rng).and_then(|plan| plan.parse().ok()), ..no_patch }
