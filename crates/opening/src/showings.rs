@@ -116,10 +116,14 @@ impl ShowingPatch {
     }
 
     /// Prices that come without a basis are the showing's own. One that never had a basis gets none, because recording
-    /// it would end a rollback to 0.9.0.
+    /// it would end a rollback to 0.9.0. The prices of single seats do not count, because a rise leaves them alone.
     fn price_basis_after(&self, before: &Showing) -> Option<PriceBasis> {
         let recorded = before.price_basis.clone();
-        self.price_basis.clone().or(match self.prices.as_ref().filter(|prices| **prices != before.prices) {
+        let is_new = |prices: &&Prices| {
+            prices.category_prices != before.prices.category_prices
+                || prices.ticket_types != before.prices.ticket_types
+        };
+        self.price_basis.clone().or(match self.prices.as_ref().filter(is_new) {
             None => recorded,
             Some(prices) if prices.is_empty() => None,
             Some(_) => recorded.and(Some(PriceBasis::Own)),

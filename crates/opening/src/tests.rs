@@ -32,6 +32,7 @@ mod seat_limits;
 mod seat_rules;
 mod settlement;
 mod showing_batches;
+mod showing_details;
 mod showings;
 mod shown_names;
 mod slow_payments;

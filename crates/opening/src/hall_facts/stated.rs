@@ -93,7 +93,9 @@ impl StatedHalls {
 
     /// Gives a new showing without prices the standard of its day.
     pub(crate) fn price(&self, showing: &mut Showing, halls: &Halls) {
-        if self.prices.is_empty() || !showing.prices.is_empty() {
+        // A band or a one-off price needs no overrides if it equals the plan's.
+        let has_other_basis = showing.price_basis.as_ref().is_some_and(|it| *it != PriceBasis::Standard);
+        if self.prices.is_empty() || !showing.prices.is_empty() || has_other_basis {
             return;
         }
         let day = business_day_at(showing.starts_at, showing.time_zone.as_deref());
