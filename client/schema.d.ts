@@ -90,8 +90,10 @@ export interface paths {
         };
         /**
          * List the films that are on.
-         * @description A film is on while an opening that has not closed still sells a showing of it, or will. Titles are one film if they
-         *     differ only in case, spaces or a final bracket of format words, such as `(3D)`. Rehearsals are left out.
+         * @description A film is on while an opening that has not closed still sells a showing of it, or will. Showings are of one film if they
+         *     have the same `film_code`. One without a code joins the only coded film of its title, or else the other showings of
+         *     that title without one. Titles are compared without case, spaces or a final bracket of format words, such as `(3D)`.
+         *     Rehearsals are left out.
          */
         get: operations["films"];
         put?: never;
@@ -2671,6 +2673,11 @@ export interface components {
         /** @description A showing that is on sale, or will be when its opening opens. */
         DayShowing: {
             /**
+             * @description The film's age rating, if the showing states one.
+             * @example 15+
+             */
+            age_rating?: string | null;
+            /**
              * Format: int64
              * @description The seats left that anybody may hold, without those that are reserved for wheelchair users.
              * @example 204
@@ -3075,7 +3082,7 @@ export interface components {
             /** @description The sheets, columns or units to choose from. */
             candidates?: components["schemas"]["MappingCandidate"][];
             /** @description The cause of an error, for clients that write their own messages. */
-            cause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "overlap-with-other-opening" | "unknown-showing" | "sold-showing" | (string & {});
+            cause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "unknown-film-code" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "overlap-with-other-opening" | "unknown-showing" | "sold-showing" | (string & {});
             /**
              * @description The file that contains the error.
              *
@@ -3099,16 +3106,31 @@ export interface components {
             values?: string[];
         };
         /** @description The cause of an error, for clients that write their own messages. */
-        FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "overlap-with-other-opening" | "unknown-showing" | "sold-showing" | (string & {});
+        FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "unknown-film-code" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "overlap-with-other-opening" | "unknown-showing" | "sold-showing" | (string & {});
         /** @description The kind of error in a plan file or price table. */
         FileFaultKind: "plan" | "encoding" | "table" | "name" | "twice" | "amount" | "currency" | "ambiguous" | "column" | "unit" | "sheet" | "schedule" | (string & {});
         /** @description A film in all its formats, or an event whose showings are named after their halls. */
         Film: {
             /**
-             * @description Identifies the film in the timetable.
+             * @description The age rating that most of its showings state, if any does.
+             * @example 15+
+             */
+            age_rating?: string | null;
+            /**
+             * @description The distributor that most of its showings state, if any does.
+             * @example Lumen Pictures
+             */
+            distributor?: string | null;
+            /**
+             * @description Identifies the film in the timetable. It changes when the film gets a code.
              * @example papermoons
              */
             film: string;
+            /**
+             * @description The film's code, if known.
+             * @example 20361234
+             */
+            film_code?: string | null;
             /**
              * Format: date
              * @example 2026-03-02
@@ -3147,15 +3169,25 @@ export interface components {
                 [key: string]: string;
             };
         };
-        /** @description The booked seats of all showings that have the same title. */
+        /** @description The booked seats of all showings that have the same film code, or else the same title. */
         FilmSales: components["schemas"]["TicketTotals"] & {
             /** @description The film's booked seats by the business day of their showing, earliest first. */
             days: components["schemas"]["DaySales"][];
             /**
-             * @description The showings' title.
+             * @description The film's distributor. Omitted if its showings name none, or several.
+             * @example Lumen Pictures
+             */
+            distributor?: string | null;
+            /**
+             * @description The showings' title, without its format if the film has a code. Two films can have the same one.
              * @example Northern Lights
              */
             film: string;
+            /**
+             * @description The film's code, if known.
+             * @example 20361234
+             */
+            film_code?: string | null;
             /**
              * @description Translations of the title, if any.
              * @example {
@@ -3360,6 +3392,10 @@ export interface components {
              * @example Dolby Cinema
              */
             hall_name?: string | null;
+            /** @description The `import_mark` of each of the hall's showings that has one. Fans do not need them, so the showings omit them. */
+            import_marks?: {
+                [key: string]: string;
+            };
             /** @description True if neither a showing nor a stated place says where the plan is used. */
             is_spare: boolean;
             /**
@@ -4173,8 +4209,12 @@ export interface components {
         };
         /** @description A showing in a list. */
         ListedShowing: {
+            /** @example 15+ */
+            age_rating?: string | null;
             /** @description Whether the showing is cancelled. */
             cancelled: boolean;
+            /** @example Lumen Pictures */
+            distributor?: string | null;
             /**
              * Format: date-time
              * @example 2026-03-02T12:00:00Z
@@ -4182,8 +4222,11 @@ export interface components {
             ends_at?: string | null;
             /** @example 0013-20260302-01-4 */
             external_id?: string | null;
+            /** @example 20361234 */
+            film_code?: string | null;
             /** @example gangnam-1 */
             plan: string;
+            price_basis?: components["schemas"]["PriceBasis"] | null;
             prices?: components["schemas"]["Prices"] | null;
             /** @example Seoul */
             region?: string | null;
@@ -4473,6 +4516,17 @@ export interface components {
             titles?: {
                 [key: string]: string;
             };
+        };
+        /** @description An opening that has dead letters. */
+        OpeningDeadLetters: {
+            /**
+             * Format: int64
+             * @description Number of its dead letters, for all receivers.
+             * @example 3
+             */
+            dead_count: number;
+            /** @example gangnam-week-10 */
+            opening: string;
         };
         /** @description What a search found in one opening. */
         OpeningMatches: {
@@ -5248,6 +5302,14 @@ export interface components {
              * @example KRW
              */
             currency: string;
+        };
+        /**
+         * @description Why a showing has its prices. A change of the standard prices or of a band goes by this, because amounts can coincide.
+         * @example standard
+         */
+        PriceBasis: "standard" | "own" | {
+            /** @description They are those of the price band with this name. */
+            band: string;
         };
         /** @description A parsed price. A line of the table has one for each ticket type. */
         PriceLine: ({
@@ -6528,6 +6590,17 @@ export interface components {
             /** @description The venue's new name, if it has been renamed. A schedule may use either. Defaults to that in `stated`. */
             venue_name?: string | null;
         };
+        /** @description A film that is on somewhere. */
+        ScheduleKnownFilm: {
+            age_rating?: string | null;
+            distributor?: string | null;
+            film_code?: string | null;
+            /** @example Paper Moons */
+            title: string;
+            titles?: {
+                [key: string]: string;
+            };
+        };
         /** @description A row of the schedule, and the showing that it results in. */
         ScheduleLine: {
             /**
@@ -6652,6 +6725,7 @@ export interface components {
              * @example 2036-03-02T10:00:00Z
              */
             starts_at: string;
+            time_zone?: string | null;
             /** @example Paper Moons */
             title?: string;
             venue?: string | null;
@@ -6688,6 +6762,8 @@ export interface components {
              *     instead of being resolved to prices.
              */
             draft?: boolean;
+            /** @description The films that are on, as `GET /v1/films` lists them. A row gets the code and titles of the one that it names. */
+            films?: components["schemas"]["ScheduleKnownFilm"][];
             /** @description The opening's halls: one entry for each combination of plan and venue. */
             halls?: components["schemas"]["ScheduleHall"][];
             /** @description The other openings, including closed ones but no rehearsals. A showing may not overlap one of theirs. */
@@ -6799,16 +6875,22 @@ export interface components {
         ScheduleWarningKind: "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "new-standard" | "one-off-prices" | "outdated-table" | "shared-band" | "mistyped-band" | (string & {});
         /** @description A showing, before or after an import. */
         ScheduledShowing: {
+            age_rating?: string | null;
             /** @description The price band; empty for the standard prices. Remove this field before sending the showing to an opening. */
             band?: string | null;
             cancelled?: boolean;
+            distributor?: string | null;
             /**
              * Format: date-time
              * @example 2036-03-02T12:00:00Z
              */
             ends_at?: string | null;
+            film_code?: string | null;
+            /** @description Defaults to the one in its hall's `stated`. */
+            import_mark?: string | null;
             /** @example hall-1 */
             plan: string;
+            price_basis?: components["schemas"]["PriceBasis"] | null;
             prices?: components["schemas"]["Prices"];
             region?: string | null;
             /** @description True if its sale has ended for good, so that it occupies only its booked and held seats. */
@@ -7174,10 +7256,14 @@ export interface components {
         };
         /** @description A showing's current state. */
         ShowingAnswer: {
+            /** @example 15+ */
+            age_rating?: string | null;
             /** @example 3.1042 */
             as_of: string;
             /** @description Whether the showing is cancelled. */
             cancelled: boolean;
+            /** @example Lumen Pictures */
+            distributor?: string | null;
             /**
              * Format: date-time
              * @example 2026-03-02T12:00:00Z
@@ -7185,8 +7271,11 @@ export interface components {
             ends_at?: string | null;
             /** @example 0013-20260302-01-4 */
             external_id?: string | null;
+            /** @example 20361234 */
+            film_code?: string | null;
             /** @example gangnam-1 */
             plan: string;
+            price_basis?: components["schemas"]["PriceBasis"] | null;
             prices?: components["schemas"]["Prices"] | null;
             /** @example Seoul */
             region?: string | null;
@@ -7241,6 +7330,16 @@ export interface components {
         /** @description A showing to include in a new opening. */
         ShowingBody: {
             /**
+             * @description The film's age rating, as fans should read it. usher checks nobody's age.
+             * @example 15+
+             */
+            age_rating?: string | null;
+            /**
+             * @description The film's distributor.
+             * @example Lumen Pictures
+             */
+            distributor?: string | null;
+            /**
              * Format: date-time
              * @description When the showing ends.
              * @example null
@@ -7252,10 +7351,21 @@ export interface components {
              */
             external_id?: string | null;
             /**
+             * @description The film's code, such as KOBIS assigns. Reports count the showings with one code as one film.
+             * @example 20361234
+             */
+            film_code?: string | null;
+            /**
+             * @description Set by schedule imports, to recognise what staff change later. Leave it out of other showings.
+             * @example null
+             */
+            import_mark?: string | null;
+            /**
              * @description Name of the hall's seating plan.
              * @example gangnam-1
              */
             plan: string;
+            price_basis?: components["schemas"]["PriceBasis"] | null;
             prices?: components["schemas"]["Prices"] | null;
             /**
              * @description The venue's city or region.
@@ -7306,11 +7416,15 @@ export interface components {
         };
         /** @description Changes to one of many showings. Omitted fields are unchanged. */
         ShowingChangeBody: {
+            /** @description The film's age rating; null removes it. So does a new `title`, unless this field is sent with it. */
+            age_rating?: string | null;
             /**
              * @description True cancels the showing: sales stop, every booking is cancelled, and the shop is notified to refund them.
              *     False resumes sales.
              */
             cancelled?: boolean;
+            /** @description The film's distributor; null removes it. So does a new `title`, unless this field is sent with it. */
+            distributor?: string | null;
             /**
              * Format: date-time
              * @description The showing's end time; null removes it. If omitted, it moves with `starts_at`.
@@ -7318,6 +7432,10 @@ export interface components {
             ends_at?: string | null;
             /** @description The performance's id in your own system; null removes it. */
             external_id?: string | null;
+            /** @description The film's code; null removes it. So does a new `title`, unless this field is sent with it. */
+            film_code?: string | null;
+            /** @description Set by schedule imports, to recognise what staff change later. Leave it out of other changes. */
+            import_mark?: string | null;
             /** @description True refuses the change if a seat is held or booked. */
             only_if_unsold?: boolean;
             /**
@@ -7326,6 +7444,7 @@ export interface components {
              *     seats.
              */
             plan?: string;
+            price_basis?: components["schemas"]["PriceBasis"] | null;
             prices?: components["schemas"]["Prices"] | null;
             /** @description The venue's city or region; null removes it. */
             region?: string | null;
@@ -7357,10 +7476,16 @@ export interface components {
         };
         /** @description The showing after the change. */
         ShowingChangedData: {
+            /** @description The film's age rating. Omitted if unknown. */
+            age_rating?: string | null;
             cancelled: boolean;
+            /** @description The film's distributor. Omitted if unknown. */
+            distributor?: string | null;
             /** Format: date-time */
             ends_at?: string | null;
             external_id?: string | null;
+            /** @description The film's code. Omitted if unknown. */
+            film_code?: string | null;
             /** @description The hall's name at the time of the change. Omitted unless it has been renamed. */
             hall_name?: string | null;
             opening: string;
@@ -7391,11 +7516,15 @@ export interface components {
         };
         /** @description Changes to a showing. Omitted fields are unchanged. */
         ShowingChanges: {
+            /** @description The film's age rating; null removes it. So does a new `title`, unless this field is sent with it. */
+            age_rating?: string | null;
             /**
              * @description True cancels the showing: sales stop, every booking is cancelled, and the shop is notified to refund them.
              *     False resumes sales.
              */
             cancelled?: boolean;
+            /** @description The film's distributor; null removes it. So does a new `title`, unless this field is sent with it. */
+            distributor?: string | null;
             /**
              * Format: date-time
              * @description The showing's end time; null removes it. If omitted, it moves with `starts_at`.
@@ -7403,6 +7532,10 @@ export interface components {
             ends_at?: string | null;
             /** @description The performance's id in your own system; null removes it. */
             external_id?: string | null;
+            /** @description The film's code; null removes it. So does a new `title`, unless this field is sent with it. */
+            film_code?: string | null;
+            /** @description Set by schedule imports, to recognise what staff change later. Leave it out of other changes. */
+            import_mark?: string | null;
             /** @description True refuses the change if a seat is held or booked. */
             only_if_unsold?: boolean;
             /**
@@ -7411,6 +7544,7 @@ export interface components {
              *     seats.
              */
             plan?: string;
+            price_basis?: components["schemas"]["PriceBasis"] | null;
             prices?: components["schemas"]["Prices"] | null;
             /** @description The venue's city or region; null removes it. */
             region?: string | null;
@@ -7438,10 +7572,20 @@ export interface components {
         /** @description A showing. */
         ShowingDocument: {
             /**
+             * @description The film's age rating, if known.
+             * @example 15+
+             */
+            age_rating?: string | null;
+            /**
              * @description True if the showing is cancelled; otherwise omitted.
              * @example false
              */
             cancelled?: boolean;
+            /**
+             * @description The film's distributor, if known.
+             * @example Lumen Pictures
+             */
+            distributor?: string | null;
             /**
              * Format: date-time
              * @description End time, if known.
@@ -7453,6 +7597,11 @@ export interface components {
              * @example 0013-20260302-01-4
              */
             external_id?: string | null;
+            /**
+             * @description The film's code, if known.
+             * @example 20361234
+             */
+            film_code?: string | null;
             /**
              * @description The hall's id: the plan's `seating.name`. Omitted if that is blank.
              * @example Hall 1
@@ -7468,6 +7617,7 @@ export interface components {
              * @example gangnam-1
              */
             plan: string;
+            price_basis?: components["schemas"]["PriceBasis"] | null;
             /** @description Prices that override the plan's, if any. */
             prices?: components["schemas"]["Prices"];
             /**
@@ -7529,6 +7679,16 @@ export interface components {
         /** @description A showing's properties. */
         ShowingFields: {
             /**
+             * @description The film's age rating, as fans should read it. usher checks nobody's age.
+             * @example 15+
+             */
+            age_rating?: string | null;
+            /**
+             * @description The film's distributor.
+             * @example Lumen Pictures
+             */
+            distributor?: string | null;
+            /**
              * Format: date-time
              * @description When the showing ends.
              * @example null
@@ -7540,10 +7700,21 @@ export interface components {
              */
             external_id?: string | null;
             /**
+             * @description The film's code, such as KOBIS assigns. Reports count the showings with one code as one film.
+             * @example 20361234
+             */
+            film_code?: string | null;
+            /**
+             * @description Set by schedule imports, to recognise what staff change later. Leave it out of other showings.
+             * @example null
+             */
+            import_mark?: string | null;
+            /**
              * @description Name of the hall's seating plan.
              * @example gangnam-1
              */
             plan: string;
+            price_basis?: components["schemas"]["PriceBasis"] | null;
             prices?: components["schemas"]["Prices"] | null;
             /**
              * @description The venue's city or region.
@@ -7907,6 +8078,12 @@ export interface components {
              * @example false
              */
             cancelled?: boolean;
+            /**
+             * Format: date-time
+             * @description Only for a closed opening: when it closed, which is before `closes_at` if staff ended the sale.
+             * @example 2026-03-01T14:20:00Z
+             */
+            closed_at?: string | null;
             /**
              * Format: date-time
              * @example 2026-03-01T15:00:00Z
@@ -8885,6 +9062,11 @@ export interface components {
         };
         /** @description The webhooks of an opening. */
         WebhooksDocument: {
+            /**
+             * @description With `elsewhere=true`: up to 20 other openings that have dead letters and that the key covers, ordered by id.
+             *     Omitted if there is none.
+             */
+            dead_elsewhere?: components["schemas"]["OpeningDeadLetters"][];
             receivers: components["schemas"]["ReceiverDocument"][];
         };
     };
@@ -18505,7 +18687,10 @@ export interface operations {
     };
     webhooks: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Also list the other openings that have dead letters */
+                elsewhere?: boolean;
+            };
             header?: never;
             path: {
                 opening: string;
@@ -19299,6 +19484,8 @@ export interface operations {
                 hall?: string;
                 /** @description Only the showings of the film with this title, in all its formats */
                 film?: string;
+                /** @description Only the showings of the film with this code. Pass its title as `film` too, to find those that lack the code */
+                film_code?: string;
                 /** @description Only the showings with one of these external ids, separated by line feeds */
                 external_id?: string;
                 /** @description The start of the period; by default, now */
