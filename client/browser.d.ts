@@ -312,7 +312,7 @@ export type TimetableDay = Schemas["DayDocument"];
 export interface TimetableQuery {
   venue?: string;
   region?: string;
-  /** A film's `film`, or its title. */
+  /** A film's `film`, or its title, which selects every film that has it. */
   film?: string;
   /** One of `days`, such as `2026-03-02`. The default is the first. */
   day?: string | null;

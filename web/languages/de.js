@@ -335,6 +335,7 @@ const seatWindowMessages = {
   where: "Vorstellung",
   venue: "Ort",
   hall: "Saal",
+  ageRating: "Altersfreigabe",
   door: "Zeigen Sie das am Einlass.",
   used: "Am Einlass verwendet",
   due: (amount) => `${amount} vor Ort zahlen`,

@@ -334,6 +334,7 @@ const seatWindowMessages = {
   where: "Showing",
   venue: "Venue",
   hall: "Hall",
+  ageRating: "Age rating",
   door: "Show this at the door.",
   used: "Used at the door",
   due: (amount) => `Pay ${amount} at the venue`,

@@ -336,6 +336,7 @@ const seatWindowMessages = {
   where: "Función",
   venue: "Lugar",
   hall: "Sala",
+  ageRating: "Clasificación",
   door: "Enséñalo en la puerta.",
   used: "Usada en la puerta",
   due: (amount) => `Paga ${amount} en el recinto`,

@@ -327,6 +327,7 @@ const seatWindowMessages = {
   where: "作品",
   venue: "会場",
   hall: "ホール",
+  ageRating: "年齢区分",
   door: "入場のときに見せてください。",
   used: "入場済み",
   due: (amount) => `会場で${amount}をお支払いください`,

@@ -326,6 +326,7 @@ const seatWindowMessages = {
   where: "작품",
   venue: "장소",
   hall: "상영관",
+  ageRating: "관람등급",
   door: "입장할 때 보여 주세요.",
   used: "입장 완료",
   due: (amount) => `현장에서 ${amount} 결제`,

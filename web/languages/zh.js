@@ -318,6 +318,7 @@ const seatWindowMessages = {
   where: "节目",
   venue: "场馆",
   hall: "影厅",
+  ageRating: "年龄分级",
   door: "入场时请出示。",
   used: "已检票入场",
   due: (amount) => `请在现场支付${amount}`,

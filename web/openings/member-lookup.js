@@ -7,7 +7,7 @@ import { identityOf, isInvalidClaim, mayCarryTo, signIn } from "../shared/sign-i
 import { settleClaim } from "../shared/tab-claim.js";
 
 /** @typedef {import("../shared/listing.js").Listed} Listed */
-/** @typedef {{tag: string, words: {seats: string}}} Language */
+/** @typedef {{tag: string, words: {seats: string, ageRating: string}}} Language */
 
 const OPTIONS = { retryForMs: 10_000 };
 /** Keeps a list without cinemas below the member's rate limit. */

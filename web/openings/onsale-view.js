@@ -6,6 +6,7 @@ import { displayedState, openingPath, opensText, stateText } from "./opening-lis
 import { startMessages } from "./start-messages.js";
 import { element, fill as renderIfChanged, say as setText } from "../seats/element.js";
 import { period as formatPeriod } from "../seats/showings.js";
+import { ratingText } from "../shared/age-rating.js";
 import { called as titleInLanguage, countdown, number, sentences, time as formatTime } from "../shared/words.js";
 import { nameKey } from "../venues/venue-name.js";
 
@@ -33,8 +34,11 @@ import { nameKey } from "../venues/venue-name.js";
 const MIN_CINEMA_LIGHTS = 20;
 
 /** @param {Language} language @param {Onsale} onsale @param {Context} context */
-function summaryOf({ tag }, { programme }, { onlyShowing }) {
-  if (onlyShowing) return formatPeriod(tag, { ...onlyShowing, plan: "" });
+function summaryOf({ tag, messages }, { programme }, { onlyShowing }) {
+  if (onlyShowing) {
+    const period = formatPeriod(tag, { ...onlyShowing, plan: "" });
+    return [period, ratingText(messages.seats, [onlyShowing])].filter(Boolean).join(" · ");
+  }
   if (!programme) return null;
 
   const words = startMessages[tag];

@@ -4,6 +4,7 @@
 import { startMessages } from "./start-messages.js";
 import { cinemaCards, dateAt, filmCards } from "./time-cards.js";
 import { button, element, fill as renderIfChanged, say as setText } from "../seats/element.js";
+import { ratingText } from "../shared/age-rating.js";
 import { called as titleInLanguage } from "../shared/words.js";
 import { chooserMessages } from "../venues/chooser-messages.js";
 
@@ -19,6 +20,18 @@ function renderMenu(menu, label, options, value) {
   if (menu.value !== value) menu.value = value;
 }
 
+/** Films that share a title are told apart by their rating and distributor, or else by their code.
+ * @param {string} tag @param {import("./showtimes.js").Film[]} films */
+function filmOptions(tag, films) {
+  const titles = films.map((film) => titleInLanguage(tag, film));
+
+  return films.map(({ film, age_rating: rating, distributor, film_code: code }, index) => {
+    const title = titles[index];
+    const details = [rating, distributor ?? code].filter(Boolean).join(", ");
+    return [film, details && titles.indexOf(title) !== titles.lastIndexOf(title) ? `${title} (${details})` : title];
+  });
+}
+
 export class ShowtimesView {
   #showtimes;
   #choice;
@@ -28,13 +41,14 @@ export class ShowtimesView {
   #filmMenu = element("select", { id: "film", onchange: () => this.#choose({ film: this.#filmMenu.value }) });
   #regionMenu = element("select", { id: "region", onchange: () => this.#choose({ region: this.#regionMenu.value }) });
   #menus = element("div", { class: "picks" }, this.#filmMenu, this.#regionMenu);
+  #rating = element("p", { id: "film-rating", class: "rating" });
   #hint = element("p", { class: "soft" });
   #days = element("div", { id: "days", class: "days", role: "group" });
   #cards = element("div", { id: "times" });
   #more;
   /** Belongs beside the heading. */
   switcher = element("div", { class: "by" }, this.#byCinema, this.#byFilm);
-  area = element("div", { id: "showtimes" }, this.#hint, this.#menus, this.#days, this.#cards);
+  area = element("div", { id: "showtimes" }, this.#hint, this.#menus, this.#rating, this.#days, this.#cards);
 
   /** @param {import("./showtimes.js").Showtimes} showtimes @param {import("./venue-choice.js").VenueChoice} choice
    * @param {() => void} onChange Must load the showtimes. */
@@ -80,11 +94,12 @@ export class ShowtimesView {
 
   /** @param {Language} language */
   #renderMenus({ tag, messages }) {
-    const { films, isByFilm, query } = this.#showtimes;
+    const { films, isByFilm, query, result } = this.#showtimes;
     this.#menus.hidden = !isByFilm || films.length === 0;
+    setText(this.#rating, query.film && ratingText(messages.seats, result?.showings ?? []));
     if (this.#menus.hidden) return;
 
-    const titles = films.map((film) => [film.film, titleInLanguage(tag, film)]);
+    const titles = filmOptions(tag, films);
     if (!this.#film) titles.unshift(["", startMessages[tag].chooseFilm]);
     renderMenu(this.#filmMenu, startMessages[tag].film, titles, this.#film?.film ?? "");
 

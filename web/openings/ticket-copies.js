@@ -37,6 +37,10 @@ export async function saveTickets(session, { opening, title, titles }, claim, { 
   const { showings } = await session.showings();
   for (const { booking: id, reference, showing, places, code, qr, qr_size: size } of changed) {
     const seats = seatList(tag, places.map(seatOfPlace));
+    const details = showings.find((/** @type {any} */ each) => each.showing === showing);
+    /** @type {[string, string][]} */
+    const facts = [[words.seats, seats]];
+    if (details?.age_rating) facts.push([words.ageRating, details.age_rating]);
     copies.put({
       id,
       reference,
@@ -44,10 +48,10 @@ export async function saveTickets(session, { opening, title, titles }, claim, { 
       title,
       titles,
       seats,
-      showing: showings.find((/** @type {any} */ each) => each.showing === showing),
+      showing: details,
       isCancelled: false,
       changes: [],
-      facts: [[words.seats, seats]],
+      facts,
       code: { code, qr, size },
       savedAt: session.now(),
     });

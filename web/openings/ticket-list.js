@@ -5,6 +5,7 @@ import { openingPath } from "./opening-list.js";
 import { element } from "../seats/element.js";
 import { beginning as formatStart } from "../seats/showings.js";
 import { hasEnded } from "../seats/ticket-order.js";
+import { ratingText } from "../shared/age-rating.js";
 import { filmTitle } from "../shared/film-title.js";
 import { showingName, showingPlace } from "../shared/showing-name.js";
 import { called as titleInLanguage } from "../shared/words.js";
@@ -34,6 +35,7 @@ export function ticketRow({ tag, messages }, ticket) {
   const details = [
     showing && formatStart(tag, showing),
     showing && (film === titleInLanguage(tag, showing) ? showingPlace(showing) : showingName(tag, showing)),
+    showing && ratingText(messages.seats, [showing]),
     [seats, reference].filter(Boolean).join(" · "),
     ticket.used,
     payment?.isDue && hasEnded(showing, Date.now()) ? null : payment?.text,

@@ -5,6 +5,8 @@ import { openingPath, opensText } from "./opening-list.js";
 import { startMessages } from "./start-messages.js";
 import { element } from "../seats/element.js";
 import { zoneNote, zoneOf } from "../seats/showings.js";
+import { ratingText } from "../shared/age-rating.js";
+import { versionKey } from "../shared/film-identity.js";
 import { filmTitle } from "../shared/film-title.js";
 import { shownHall, shownVenue } from "../shared/showing-name.js";
 import { called as titleInLanguage, number, timeOfDay } from "../shared/words.js";
@@ -20,6 +22,7 @@ import { nameKey } from "../venues/venue-name.js";
  * @property {import("../shared/timetable.js").Day} day
  * @property {string} [lead] The opening whose countdown is at the top of the page.
  * @property {string} [filmTitle] Set if all showings are of this film.
+ * @property {(showing: Showing) => string} [ownTitle] A showing's title, if its film's card has another.
  */
 
 const FEW_SEATS = 10;
@@ -62,7 +65,7 @@ function availability(context, showing) {
 }
 
 /** What tells a showing from its neighbours. @param {Context} context @param {Showing} showing */
-function remarks({ language: { tag }, day, filmTitle: film }, showing) {
+function remarks({ language: { tag }, day, filmTitle: film, ownTitle }, showing) {
   const title = titleInLanguage(tag, showing);
   const format = film && nameKey(title) !== nameKey(film) && /[([（]([^([（]+)[)\]）]\s*$/.exec(title)?.[1];
   const hall = showing.several_halls && shownHall(showing);
@@ -71,7 +74,9 @@ function remarks({ language: { tag }, day, filmTitle: film }, showing) {
   // A showing after midnight is listed under the evening before, so it names its own date.
   const date = dateAt(Date.parse(showing.starts_at), showing);
   const ownDate = new Date(date).toLocaleDateString(tag, { timeZone: "UTC", month: "short", day: "numeric" });
-  return [date !== day.day && ownDate, !isFormatInHall && format, hall].filter(Boolean).join(" · ");
+  return [date !== day.day && ownDate, ownTitle?.(showing), !isFormatInHall && format, hall]
+    .filter(Boolean)
+    .join(" · ");
 }
 
 /** @param {Context} context @param {Showing} showing */
@@ -112,11 +117,14 @@ function card(context, heading, showings, note, body) {
     openings.some(({ state }) => state === "paused") && messages.list.states.paused,
     later && opensText(context.language, openingOf(context, later).opens_at),
   ];
+  // The cards of one film's cinemas have its rating above them.
+  const rating = context.filmTitle ? "" : ratingText(messages.seats, showings);
   const header = element(
     "header",
     {},
     element("h3", {}, heading),
     " ",
+    rating ? element("p", { class: "rating" }, rating, " ") : null,
     element("small", {}, notes.filter(Boolean).join(" · ")),
   );
   return element("article", {}, header, body);
@@ -131,7 +139,7 @@ function lengthOf(tag, { starts_at: startsAt, ends_at: endsAt }) {
   return [inUnit(Math.floor(minutes / 60), "hour"), inUnit(minutes % 60, "minute")].filter(Boolean).join(" ");
 }
 
-/** A card for each title, those with the most showings first.
+/** A card for each version of a film, those with the most showings first.
  * @param {Context} context @param {string[]} venues If there are several, each gets a column. */
 export function filmCards(context, venues) {
   const { tag } = context.language;
@@ -140,20 +148,26 @@ export function filmCards(context, venues) {
   const titleOf = (/** @type {string} */ language, /** @type {Showing} */ showing) =>
     filmTitle(language, showing, openingOf(context, showing), byOpening.get(showing.opening));
 
-  const films = groups(showings, (showing) => titleOf("", showing)).sort(([, a], [, b]) => b.length - a.length);
-  return films.map(([original, ofFilm]) => {
+  const films = groups(showings, (showing) => versionKey(showing.film, titleOf("", showing))).map(([, all]) => all);
+  films.sort((a, b) => b.length - a.length);
+  return films.map((ofFilm) => {
     // Some of a film's showings may lack the translation.
-    const title = ofFilm.map((showing) => titleOf(tag, showing)).find((each) => each !== original) ?? original;
+    const named = ofFilm.find((showing) => titleOf(tag, showing) !== titleOf("", showing)) ?? ofFilm[0];
+    const title = titleOf(tag, named);
+    const ownTitle = (/** @type {Showing} */ showing) =>
+      nameKey(titleOf("", showing)) === nameKey(titleOf("", named)) ? "" : titleOf(tag, showing);
+    const timesOf = (/** @type {string} */ label, /** @type {Showing[]} */ row) =>
+      times({ ...context, ownTitle }, label, row);
     const column = (/** @type {[string, Showing[]]} */ [key, row]) => {
       const name = shownVenue(row[0]);
       const side = venues.findIndex((venue) => nameKey(venue) === key);
-      return element("div", { "data-side": side }, element("p", {}, name), times(context, `${title} ${name}`, row));
+      return element("div", { "data-side": side }, element("p", {}, name), timesOf(`${title} ${name}`, row));
     };
 
     const body =
       venues.length > 1
         ? element("div", { class: "pair" }, ...groups(ofFilm, ({ venue }) => nameKey(venue)).map(column))
-        : times(context, title, ofFilm);
+        : timesOf(title, ofFilm);
     return card(context, title, ofFilm, lengthOf(tag, ofFilm[0]), body);
   });
 }

@@ -5,6 +5,7 @@ import { button, element, fill as renderIfChanged } from "./element.js";
 import { SeatCounts } from "./seat-counts.js";
 import { beginning as formatStart } from "./showings.js";
 import { chosenVenue } from "../shared/chosen-venue.js";
+import { filmKeys } from "../shared/film-identity.js";
 import { isSameName, showingName } from "../shared/showing-name.js";
 import { sentences } from "../shared/words.js";
 
@@ -18,7 +19,8 @@ import { sentences } from "../shared/words.js";
 export function otherTimes(selected, onSale, home) {
   const isElsewhere = (/** @type {Showing} */ { venue }) => Number(!isSameName(venue ?? "", selected.venue ?? ""));
   const isAtHome = (/** @type {Showing} */ { venue }) => venue && isSameName(venue, home);
-  const isOtherFilm = (/** @type {Showing} */ { title }) => Number(title !== selected.title);
+  const filmOf = filmKeys([selected, ...onSale]);
+  const isOtherFilm = (/** @type {Showing} */ other) => Number(filmOf(other) !== filmOf(selected));
   const distance = (/** @type {Showing} */ { starts_at: at }) =>
     Math.abs(Date.parse(at) - Date.parse(selected.starts_at));
 

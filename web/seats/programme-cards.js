@@ -3,6 +3,8 @@
 
 import { button, element } from "./element.js";
 import { zoneNote, zoneOf } from "./showings.js";
+import { ratingText } from "../shared/age-rating.js";
+import { isSameTitle } from "../shared/film-identity.js";
 import { showingName, showingPlace } from "../shared/showing-name.js";
 import { timeOfDay, called as titleInLanguage } from "../shared/words.js";
 
@@ -11,6 +13,7 @@ import { timeOfDay, called as titleInLanguage } from "../shared/words.js";
  *
  * @typedef {object} CardContext
  * @property {string} tag
+ * @property {any} words
  * @property {{title: string, titles?: Record<string, string>}} opening Names the event if the showings do not.
  * @property {string | null} poster
  * @property {string | null} current The showing that the visitor has chosen.
@@ -54,13 +57,15 @@ function timeButton({ tag, current, onPick }, { showing, day, date }) {
   return choice;
 }
 
-/** @param {CardContext} context @param {Entry[]} entries @param {string} title */
-function place(context, entries, title) {
+/** @param {CardContext} context @param {Entry[]} entries @param {string} title
+ * @param {Entry["showing"]} named The showing after which the film is named. */
+function place(context, entries, title, named) {
   const { tag, unnamedHalls } = context;
   const [{ showing: first, film }] = entries;
   const showing = unnamedHalls.has(first) ? { ...first, hall: first.plan } : first;
   const zone = zoneNote(tag, showing);
-  const name = [film ? showingPlace(showing) : showingName(tag, showing), zone && `(${zone})`].join(" ").trim();
+  const hasOwnTitle = !film || !isSameTitle(showing, named);
+  const name = [hasOwnTitle ? showingName(tag, showing) : showingPlace(showing), zone && `(${zone})`].join(" ").trim();
   const times = entries.map((entry) => timeButton(context, entry));
   return element(
     "div",
@@ -72,10 +77,12 @@ function place(context, entries, title) {
 
 /** @param {CardContext} context @param {import("./programme.js").Film} film */
 export function filmCard(context, { film, places }) {
-  const { tag, opening, poster } = context;
+  const { tag, words, opening, poster } = context;
+  const showings = places.flat().map(({ showing }) => showing);
   // Some of a film's showings may lack the translation.
-  const titles = places.flat().map(({ showing }) => titleInLanguage(tag, showing));
-  const title = film ? (titles.find((each) => each !== film) ?? film) : titleInLanguage(tag, opening);
+  const named = showings.find((showing) => titleInLanguage(tag, showing) !== showing.title) ?? showings[0];
+  const title = titleInLanguage(tag, film ? named : opening);
+  const rating = ratingText(words, showings);
   const cover = poster
     ? element("img", { class: "cover", alt: "", src: poster, onerror: () => cover?.remove() })
     : null;
@@ -83,6 +90,7 @@ export function filmCard(context, { film, places }) {
     "article",
     {},
     element("h3", {}, cover, title),
-    element("div", { class: "places" }, ...places.map((entries) => place(context, entries, title))),
+    rating ? element("p", { class: "rating" }, rating) : null,
+    element("div", { class: "places" }, ...places.map((entries) => place(context, entries, title, named))),
   );
 }

@@ -249,7 +249,7 @@ export class ProgrammeView {
     const onPick = (/** @type {string} */ showing) => this.#pick(showing);
     const unnamedHalls = hallsToNameByPlan(offered);
     renderIfChanged($("programme-films"), [tag, listed, current, poster], () =>
-      listed.map((film) => filmCard({ tag, opening: status, poster, current, onPick, unnamedHalls }, film)),
+      listed.map((film) => filmCard({ tag, words, opening: status, poster, current, onPick, unnamedHalls }, film)),
     );
     this.#listedShowings = listed.flatMap(({ places }) => places.flat().map(({ showing }) => showing.showing));
     this.#renderSeatCounts();

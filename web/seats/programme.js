@@ -3,6 +3,7 @@
 
 import { zoneOf } from "./showings.js";
 import { normalizeForSearch } from "../shared/search.js";
+import { filmKeys, versionKey } from "../shared/film-identity.js";
 import { namesFilms } from "../shared/film-title.js";
 import { shownHall, shownVenue } from "../shared/showing-name.js";
 import { businessDay } from "../shared/venue-calendar.js";
@@ -12,7 +13,7 @@ import { businessDay } from "../shared/venue-calendar.js";
  *
  * @typedef {object} Entry
  * @property {Showing} showing
- * @property {string} film The original title; empty if the opening's titles only name halls.
+ * @property {string} film Identifies the film and its version; empty if the opening's titles only name halls.
  * @property {string} venue With its region.
  * @property {string} day The programme day, such as `2035-03-01`.
  * @property {string} date The calendar date, which is the day after `day` for a showing after midnight.
@@ -51,6 +52,7 @@ function daysOf(showing) {
  */
 export function programme(showings) {
   const hasFilms = namesFilms(showings);
+  const filmOf = filmKeys(showings);
   /** @type {Map<string, ReturnType<typeof daysOf>>} */
   const daysByStart = new Map();
   return showings
@@ -64,7 +66,7 @@ export function programme(showings) {
       const text = normalizeForSearch(
         [title, ...Object.values(titles), region, shownVenue(showing), shownHall(showing)].join(" "),
       );
-      return { showing, film: hasFilms ? title : "", venue, text, ...days };
+      return { showing, film: hasFilms ? versionKey(filmOf(showing), title) : "", venue, text, ...days };
     });
 }
 
@@ -100,8 +102,9 @@ function groups(entries, keyOf) {
 export function films(entries, tag, limit, rankOf = () => 0) {
   const { compare } = new Intl.Collator(tag, { numeric: true });
   const placeOf = (/** @type {Entry} */ { venue, showing }) => [venue, shownHall(showing) || showing.plan].join("\n");
+  const titleOf = (/** @type {Entry[]} */ [{ showing }]) => showing.title;
   const listed = groups(entries, ({ film }) => film)
-    .sort((a, b) => b.length - a.length || compare(a[0].film, b[0].film))
+    .sort((a, b) => b.length - a.length || compare(titleOf(a), titleOf(b)))
     .flatMap((ofFilm) =>
       groups(ofFilm, placeOf).sort(([a], [b]) => rankOf(a) - rankOf(b) || compare(placeOf(a), placeOf(b))),
     )

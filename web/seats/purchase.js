@@ -112,6 +112,7 @@ export class Purchase {
     const { title, hall } = showingNameParts(tag, showing);
     const facts = [
       [words.where, title],
+      [words.ageRating, showing.age_rating],
       [words.venue, [shownVenue(showing), showing.region].filter(Boolean).join(", ")],
       [words.hall, hall],
       [words.when, formatPeriod(tag, showing)],

@@ -7,7 +7,8 @@ import { moment, timeOfDay, zoneName } from "../shared/words.js";
 /**
  * @typedef {{showing: string, title: string, starts_at: string, ends_at?: string | null, titles?: Record<string, string>, time_zone?: string,
  *   venue?: string, venue_name?: string, hall?: string, hall_name?: string, region?: string, plan: string,
- *   prices?: import("./fares.js").PriceList, cancelled?: boolean, sale_ended?: boolean, released?: string[]}} Showing
+ *   prices?: import("./fares.js").PriceList, cancelled?: boolean, sale_ended?: boolean, released?: string[],
+ *   film_code?: string, age_rating?: string}} Showing
  */
 
 /**

@@ -3,11 +3,12 @@
 
 /**
  * @typedef {{title: string, titles?: Record<string, string>}} Titled
- * @typedef {Titled & {film: string, showings: number, regions: string[], first_day: string, last_day: string}} Film
+ * @typedef {Titled & {film: string, showings: number, regions: string[], first_day: string, last_day: string,
+ *   film_code?: string, age_rating?: string, distributor?: string}} Film
  * @typedef {Titled & {opening: string, state: string, opens_at: string, presale?: boolean}} SellingOpening
  * @typedef {Titled & {opening: string, showing: string, film: string, venue?: string, venue_name?: string,
  *   hall?: string, hall_name?: string, starts_at: string, several_halls?: boolean, ends_at?: string, time_zone?: string,
- *   seats_left: number, available: number}} ListedShowing
+ *   age_rating?: string, seats_left: number, available: number}} ListedShowing
  * @typedef {{day: string | null, days: string[], showings: ListedShowing[], openings: SellingOpening[],
  *   next: string | null}} Day
  * @typedef {{venue?: string | null, region?: string | null, film?: string | null, day?: string | null,

@@ -32,6 +32,9 @@ const SCENES_WITHOUT_HALL = [
   "too-late",
 ];
 
+const nameAndRating = (tag, words, showing) =>
+  showingName(tag, showing) + (showing.age_rating ? ` · ${words.ageRating}: ${showing.age_rating}` : "");
+
 export class HallView {
   constructor(auditorium, changes, programme) {
     Object.assign(this, { auditorium, changes, programme });
@@ -65,7 +68,7 @@ export class HallView {
     if (ownHall) {
       const seats = ownHall.seatsOf(ownPurchase.seats);
       this.lights.own(ownHall, seats);
-      this.#setCaption(this.#showingTitle(ownPurchase.showing, tag), seatList(tag, seats));
+      this.#setCaption(this.#showingTitle(ownPurchase.showing, tag, words), seatList(tag, seats));
       return false;
     }
     if (scene.counts > 0) {
@@ -83,9 +86,9 @@ export class HallView {
     return false;
   }
 
-  #showingTitle(showing, tag) {
+  #showingTitle(showing, tag, words) {
     const details = this.auditorium.namedShowing(showing);
-    return details ? `${formatStart(tag, details)} · ${showingName(tag, details)}` : "";
+    return details ? `${formatStart(tag, details)} · ${nameAndRating(tag, words, details)}` : "";
   }
 
   #setCaption(text, aside) {
@@ -107,7 +110,7 @@ export class HallView {
     setText($("showing-label"), hasOthers ? words.changeShowing : words.showing);
     $("showing-label").classList.toggle("unseen", !hasOthers || auditorium.isPicked);
     setText($("showing-when"), formatPeriod(tag, details));
-    setText($("showing-where"), showingName(tag, details));
+    setText($("showing-where"), nameAndRating(tag, words, details));
     const notices = auditorium.isOff
       ? [details.cancelled ? words.showingCancelled : words.saleOver, hasOthers && words.chooseOther]
       : changeNotices({ words, tag }, this.changes.ofShowing(details), details);

@@ -11,6 +11,7 @@ import { formatDateTime, placeNames, formatTotals, showingName, localizedTitle }
 import { namesFilms } from "../../shared/film-title.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { showingSubject } from "../showings/showing-label.js";
+import { messages as showingMessages } from "../showings/messages/showings.messages.js";
 import { messages } from "./messages/bookings.messages.js";
 
 /**
@@ -53,6 +54,7 @@ export async function showTicket(shell, booking) {
     definitionList([
       [messages.reference, html("b", {}, referenceOf(booking))],
       [messages.showing, showing && showingName(showing)],
+      [showingMessages.ageRating, showing?.age_rating],
       [messages.starts, showing && formatDateTime(showing.starts_at, showing.time_zone)],
       [messages.seats, placeNames(booking.places)],
       [messages.ticketType, typeCounts(types, booking.places)],

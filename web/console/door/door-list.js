@@ -6,6 +6,8 @@ import { typeCounts } from "../prices/fares.js";
 import { button, html, table } from "../widgets/markup.js";
 import { formatDateTime, money, placeNames, showingName } from "../localization/localization.js";
 import { byPosition } from "./seat-order.js";
+import { ratingText } from "../../shared/age-rating.js";
+import { messages as showingMessages } from "../showings/messages/showings.messages.js";
 import { messages } from "./messages/door.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -83,6 +85,7 @@ export async function doorList(shell, showing, bySeat) {
   const headers = [messages.seats, messages.reference];
   const [now, count] = [formatDateTime(shell.now(), showing.time_zone), units.bookings(bookings.length)];
   return [
+    html("p", { class: "rating" }, html("b", {}, ratingText(showingMessages, [showing]))),
     html("p", { class: "soft" }, messages.listSummary(count, now)),
     html(
       "p",

@@ -18,9 +18,11 @@ import {
   showingName,
   formatShortTime,
 } from "../localization/localization.js";
+import { ratingText } from "../../shared/age-rating.js";
 import { showingPlace, shownHall, shownVenue } from "../../shared/showing-name.js";
 import { groupBy } from "../widgets/group-by.js";
 import { messages as planMessages } from "../plans/messages/plans.messages.js";
+import { messages as showingMessages } from "../showings/messages/showings.messages.js";
 import { messages } from "./messages/door.messages.js";
 
 /**
@@ -38,6 +40,12 @@ const MAX_NAMED_SEATS = 8;
  * @param {Shell["showings"][number]} showing */
 export const showingLabel = (showing) =>
   `${formatDateTime(showing.starts_at, showing.time_zone)}, ${showingName(showing)}`;
+
+/** Staff check ages, because usher does not. @param {Showing | null | undefined} showing */
+export function ratingNote(showing) {
+  const text = showing && ratingText(showingMessages, [showing]);
+  return text && html("p", { class: "rating" }, text);
+}
 
 /** The seats that one check-in covers. @param {Pick<Verdict, "guest" | "entry">} verdict */
 export const checkInPlaces = ({ guest, entry }) =>

@@ -12,6 +12,7 @@ import { VenueShowings, showingKey } from "../shell/venue-showings.js";
 import { selectInput } from "../widgets/draft-fields.js";
 import { groupBy } from "../widgets/group-by.js";
 import { field, html, redraw } from "../widgets/markup.js";
+import { filmKeys } from "../../shared/film-identity.js";
 import { namesFilms } from "../../shared/film-title.js";
 import { showingPlace } from "../../shared/showing-name.js";
 import { businessDay } from "../../shared/venue-calendar.js";
@@ -25,10 +26,10 @@ import { messages } from "./messages/exchange.messages.js";
  * @import { VenueShowing } from "../shell/venue-showings.js"
  */
 
-/** The keys of the venue's showings that the server counts as the film `title`, in any format.
- * @param {Shell} shell @param {string} venue @param {string} title */
-async function showingsOfFilm({ desk, list, venue: venues }, venue, title) {
-  const query = queryString({ film: title, venue: venues.hasSeveral ? venue : null, after: list.after });
+/** The keys of the venue's showings that the server counts as the film of `booked`, in any format.
+ * @param {Shell} shell @param {string} venue @param {import("../shell/shell.js").Showing} booked */
+async function showingsOfFilm({ desk, list, venue: venues }, venue, { title, film_code }) {
+  const query = queryString({ film: title, film_code, venue: venues.hasSeveral ? venue : null, after: list.after });
   /** @type {import("../shell/shell.js").Schemas["TimetableDocument"]} */
   const { openings } = await desk.read(`/v1/showings${query}`);
   return new Set(openings.flatMap(({ showings }) => showings).map(showingKey));
@@ -76,12 +77,14 @@ export async function mountShowingStep(section, shell, old) {
   const isOneEvent = !namesFilms(client.showings);
   /** Null if they could not be read. @type {Set<string> | null} */
   let ofFilm = new Set();
+  const filmOf = filmKeys(client.showings);
   // The server lists no rehearsal's showings.
   const isSameFilm = (/** @type {VenueShowing} */ it) =>
-    ofFilm?.has(showingKey(it)) || (it.opening === client.opening && (isOneEvent || it.title === booked?.title));
+    ofFilm?.has(showingKey(it)) ||
+    (it.opening === client.opening && (isOneEvent || (booked && filmOf(it) === filmOf(booked))));
 
   async function read() {
-    const film = booked ? showingsOfFilm(shell, venue, booked.title).catch(ignoreApiError) : ofFilm;
+    const film = booked ? showingsOfFilm(shell, venue, booked).catch(ignoreApiError) : ofFilm;
     [ofFilm] = await Promise.all([film, showings.read()]);
   }
 

@@ -4,6 +4,7 @@
 import { reportDownloads } from "./report-downloads.js";
 import { field, html, redraw } from "../widgets/markup.js";
 import { number, localizedTitle } from "../localization/localization.js";
+import { typeTitle } from "../prices/fares.js";
 import { formatDay } from "../schedule/programme-days.js";
 import { openingFigures, ticketFigures, ticketTable } from "./ticket-table.js";
 import { messages } from "./messages/report.messages.js";
@@ -14,16 +15,27 @@ const MAX_LISTED_FILMS = 50;
 /** @param {any} sales */
 const filmName = ({ film, titles }) => localizedTitle({ title: film, titles });
 
+/** Two films can have the same title. @param {any} sales */
+const filmLabel = (sales) => (sales.film_code ? `${filmName(sales)} (${sales.film_code})` : filmName(sales));
+
 /** @param {any} sales */
-const ticketTypeName = ({ ticket_type: title, titles }) =>
-  title === null ? messages.noTicketType : localizedTitle({ title, titles });
+function filmHeading(sales) {
+  const details = [sales.film_code && messages.filmCode(sales.film_code), sales.distributor].filter(Boolean);
+  return [filmName(sales), details.length > 0 && html("small", { class: "film-details" }, " ", details.join(" · "))];
+}
+
+/** Returns the function that names a row of `rows`. @param {any[]} rows */
+function ticketTypeNames(rows) {
+  const types = rows.flatMap(({ ticket_type: name, titles }) => (name === null ? [] : { name, titles }));
+  return (/** @type {any} */ { ticket_type: name }) => (name === null ? messages.noTicketType : typeTitle(types, name));
+}
 
 /** The tables of sales by day and by ticket type, for `film` or, if it is omitted, for all films.
  * @param {any} report @param {any} [film] */
 function breakdown(report, film) {
   const { days, ticket_types: ticketTypes } = film ?? report;
   if (days.length === 0) return [html("p", { class: "soft" }, messages.nothingSold)];
-  const [scope, total] = film ? [filmName(film), ticketFigures(film)] : [messages.allFilms, openingFigures(report)];
+  const [scope, total] = film ? [filmLabel(film), ticketFigures(film)] : [messages.allFilms, openingFigures(report)];
   /** @param {string} title @param {string} heading @param {any[]} rows @param {(row: any) => string} nameOf */
   const titledTable = (title, heading, rows, nameOf) => [
     html("h4", {}, title),
@@ -44,7 +56,7 @@ function breakdown(report, film) {
     html(
       "div",
       { class: "ticket-types" },
-      titledTable(messages.byTicketType(scope), messages.ticketType, ticketTypes, ticketTypeName),
+      titledTable(messages.byTicketType(scope), messages.ticketType, ticketTypes, ticketTypeNames(ticketTypes)),
     ),
   ];
 }
@@ -53,14 +65,16 @@ function breakdown(report, film) {
 export function filmSalesPanel(report, shell) {
   /** @type {any[]} */
   const films = [...report.films].sort((a, b) => b.tickets - a.tickets);
-  const rows = films.slice(0, MAX_LISTED_FILMS).map((film) => ({ name: filmName(film), figures: ticketFigures(film) }));
+  const rows = films
+    .slice(0, MAX_LISTED_FILMS)
+    .map((film) => ({ name: filmHeading(film), figures: ticketFigures(film) }));
   const details = html("div", { class: "breakdown" }, breakdown(report));
   /** @type {HTMLSelectElement} */
   const choice = html(
     "select",
     { name: "film", onchange: () => redraw(details, breakdown(report, films[choice.selectedIndex - 1])) },
     html("option", { value: "" }, messages.allFilms),
-    films.map((film) => html("option", { value: film.film }, filmName(film))),
+    films.map((film) => html("option", { value: film.film }, filmLabel(film))),
   );
   return html(
     "div",

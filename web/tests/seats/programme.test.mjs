@@ -49,7 +49,7 @@ const showingsOf = ({ titles = ["Dune"], venues = ["Lumen"], days = ["01"], hall
 /** Each film's name, followed by its halls with their number of times. @param {ReturnType<typeof showingsOf>} showings */
 const listing = (showings, limit = 100) =>
   films(programme(showings), "en", limit).map(({ film, places }) => [
-    film,
+    film && places[0][0].showing.title,
     ...places.map((entries) => `${entries[0].venue}, ${entries[0].showing.hall}: ${entries.length}`),
   ]);
 
@@ -63,6 +63,34 @@ test("films with more showings come first, and their halls are ordered by venue 
     ["Arrival", "Lumen, Hall 1: 1"],
   ]);
   assert.deepEqual(listing(showings, 2), [["Dune", "Lumen, Hall 2: 1", "Lumen, Hall 10: 1"]]);
+});
+
+test("showings are one film by their code, or else by their main title, and each version is listed by itself", () => {
+  /** The indexes of each listed film's showings. @param {...[title: string, code?: string]} named */
+  const listed = (...named) => {
+    const [model] = showingsOf({});
+    const showings = named.map(([title, code], index) => ({
+      ...model,
+      showing: String(index),
+      title,
+      titles: { ko: "듄" },
+      film_code: code,
+    }));
+    const ofFilms = films(programme(showings), "ko", 100).map(({ places }) => places.flat());
+    return ofFilms
+      .map((entries) =>
+        entries
+          .map(({ showing }) => showing.showing)
+          .sort()
+          .join(""),
+      )
+      .sort();
+  };
+
+  assert.deepEqual(listed(["Dune"], ["du ne"], ["Arrival"]), ["01", "2"]);
+  assert.deepEqual(listed(["Dune", "1"], ["Dune: Part One", "1"], ["Dune"]), ["012"]);
+  assert.deepEqual(listed(["Dune", "1"], ["Dune", "2"], ["Dune", "1"], ["Dune"]), ["02", "1", "3"]);
+  assert.deepEqual(listed(["Dune", "1"], ["Dune (3D)", "1"]), ["0", "1"]);
 });
 
 test("titles that only name their halls are listed as one event", () => {
@@ -106,7 +134,7 @@ test("a search ignores accents, and keeps Korean syllables and Japanese voiced s
     ["ｶﾞﾒﾗ", "ガメラ"],
   ]) {
     assert.deepEqual(
-      search(entries, query).map(({ film }) => film),
+      search(entries, query).map(({ showing }) => showing.title),
       [title],
       query,
     );

@@ -54,6 +54,8 @@ export const en = {
     "Revenue is what was paid online, collected at the venue or is still due. Box office sales count as collected, and kiosks as paid online. Tickets and Revenue leave out cancelled tickets, and those that were still unpaid when the showing ended.",
   dayNote: "A showing that starts before 05:00 at the venue counts towards the day before.",
   film: "Film",
+  /** @param {string} code */
+  filmCode: (code) => `Code ${code}`,
   day: "Day",
   ticketType: "Ticket type",
   noTicketType: "No ticket type",
