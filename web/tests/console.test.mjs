@@ -147,6 +147,11 @@ test("an opening is given its round, a hall, a showing and other times; closing 
   assert.ok(await page.isDisabled("dialog [value=yes]"));
   await agree(page);
   await state(page, "closed");
+  await goTo(page, "tonight");
+  await says(page, "[data-figure=line]", /^0$/);
+  const { closed_at: closedAt } = await known(service, opening);
+  const clock = { timeZone: "Asia/Seoul", hour: "2-digit", minute: "2-digit", hourCycle: "h23" };
+  await says(page, ".timeline", `${new Date(closedAt).toLocaleTimeString("en", clock)} closed`);
   await done(context);
 });
 
@@ -271,10 +276,16 @@ test("a webhook that was refused turns the line red, says why, and is sent again
     USHER_WEBHOOKS__REFUSALS: "1",
   });
   t.after(() => telling.stop().then(() => shop.close()));
-  await books(telling, await telling.schedule({ opensInS: 1 }), ["G7"]);
+  const [opening, quiet] = [await telling.schedule({ opensInS: 1 }), await telling.schedule({ opensInS: 1 })];
+  await books(telling, opening, ["G7"]);
+  await known(telling, opening, "/webhooks", ({ receivers }) => receivers[0].dead_count === 1);
   const context = await visitor(browser, DESKTOP);
-  const page = await signedIn(context, telling);
+  const page = await signedIn(context, telling, { screen: "webhooks", opening: quiet });
+  await says(page, ".elsewhere", `(${opening}): 1 message`);
+  await looksWhole(page, "console-webhooks-elsewhere");
+  await page.click(".elsewhere a");
   await says(page, "#call[data-mood=act]", "“shop” rejected 1 message.");
+  await goTo(page, "tonight");
   await says(page, "#tonight .alarm", "0 pending, 1 rejected");
   await page.click("#call a");
   await says(page, ".dead tbody", /booking\.confirmed.*422/);

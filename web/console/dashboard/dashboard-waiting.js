@@ -81,9 +81,9 @@ export function waitingFansArea(shell) {
   const area = html("div", { id: "waiting-fans" });
   const feed = new VenueSalesFeed(shell, () => redraw(area, waitingFans(shell, feed.sales)));
 
-  // A fan who waits counts as away, so there is nothing to read while nobody is.
+  // A fan who waits counts as away, so there is nothing to read while nobody is, until the sale closes.
   const mayHaveFans = () =>
-    area.hasChildNodes() || (shell.status.away > 0 && shell.showings.some(({ venue }) => venue));
+    area.hasChildNodes() || ((shell.status.away > 0 || isClosed(shell)) && shell.showings.some(({ venue }) => venue));
 
   return { area, refresh: () => (mayHaveFans() ? feed.refresh() : undefined) };
 }

@@ -153,6 +153,11 @@ function queueAndSalesCharts(shell, { free, held, booked }) {
   ];
 }
 
+/** The closing of the queue ends the sale too, possibly long before the end that the timeline shows.
+ * @param {Shell} shell */
+const queueClosingText = ({ status: { drains_at: drainsAt, state }, zone }) =>
+  drainsAt && !["draining", "closed"].includes(state) && messages.queueCloses(formatShortTime(drainsAt, zone));
+
 /** A device at a venue shows that venue's seat maps instead. @param {Shell} shell */
 const showsVenues = (shell) =>
   hasManyVenues(shell) && !shell.showings.some(({ venue }) => shell.venue.name && isSameVenue(venue, shell.venue.name));
@@ -162,6 +167,7 @@ export function mount(section, shell) {
   const pipeline = html("ol", { class: "chain" });
   const chartArea = html("div", { class: "charts" });
   const figuresArea = html("div");
+  const queueClosing = html("p", { class: "queue-closing" });
   const isByVenue = showsVenues(shell);
   const seats = isByVenue ? venueShares(shell) : hallTiles(shell);
   const waiting = isByVenue ? null : waitingFansArea(shell);
@@ -181,6 +187,7 @@ export function mount(section, shell) {
       "div",
       {},
       shell.isVenueOnly() && html("p", { class: "soft venue-only" }, messages.venueOnly),
+      queueClosing,
       overlaps.area,
       saleEnds.area,
       waiting?.area,
@@ -194,6 +201,7 @@ export function mount(section, shell) {
     const total = shell.watch.sales?.total;
     if (total) redraw(pipeline, salesPipeline(shell, total));
     if (total) redraw(chartArea, queueAndSalesCharts(shell, total));
+    redraw(queueClosing, queueClosingText(shell));
     if (figuresDetails.open) redraw(figuresArea, detailedFigures(shell));
   }
   return {

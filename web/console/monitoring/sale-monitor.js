@@ -45,10 +45,15 @@ export class SaleMonitor {
   flowing = null;
   /** @type {{total: SalesFigures & {bookings: number}, seats_left?: number, showings: ShowingSales[], as_of: string} | null} */
   sales = null;
+  /** How many of the seats left in `sales` are set aside for called fans. */
+  setAside = 0;
   /** @type {Record<string, Schemas["ViewDocument"] & {ageMs: number, end: number, since: number}>} */
   views = {};
   /** The webhook receivers, or null if the last request for them failed. @type {Receiver[] | null} */
   receivers = null;
+  /** The other openings that have rejected webhooks. Only the Webhooks screen asks for them.
+   * @type {{opening: string, dead_count: number}[]} */
+  deadElsewhere = [];
   /** The staff actions, newest first. @type {Schemas["ActDocument"][]} */
   acts = [];
   /** @type {Schemas["RulesDocument"] | null} */
@@ -150,13 +155,35 @@ export class SaleMonitor {
 
   async #readSales() {
     const shell = this.#shell;
-    this.sales = await shell.fresh("/sales", shell.listsShowings ? listedShowingsParam(shell) : this.#oneShowing);
+    const linked = shell.showings.find(({ showing }) => showing === shell.asked.get("showing"));
+    const only = linked ? { only: linked.showing } : this.#oneShowing;
+
+    [this.sales, this.setAside] = await Promise.all([
+      shell.fresh("/sales", shell.listsShowings ? listedShowingsParam(shell) : only),
+      this.#readSetAside(),
+    ]);
+  }
+
+  /** The status counts the seats at all venues, but the sales of a venue's key have only its own. */
+  async #readSetAside() {
+    const shell = this.#shell;
+    const total = shell.status.seats.set_aside ?? 0;
+    if (total === 0 || this.#seesWholeSale) return total;
+
+    /** @type {Schemas["VenueSeatsDocument"] | null} */
+    const seats = await shell.fresh("/venues").catch(ignoreApiError);
+    const own = seats?.venues.filter(({ venue }) => shell.reaches({ opening: shell.opening, venue })) ?? [];
+    return own.reduce((sum, venue) => sum + (venue.set_aside ?? 0), 0);
   }
 
   async #readHealth() {
     const readReceivers = async () => {
-      const found = this.#seesWholeSale ? await this.#shell.read("/webhooks").catch(ignoreApiError) : { receivers: [] };
+      const params = { elsewhere: this.#shell.screen === "webhooks" || null };
+      const found = this.#seesWholeSale
+        ? await this.#shell.read("/webhooks", params).catch(ignoreApiError)
+        : { receivers: [] };
       this.receivers = found?.receivers ?? null;
+      this.deadElsewhere = found?.dead_elsewhere ?? [];
     };
     await Promise.all([this.#readViewLag(), this.#readInstanceVitals().catch(ignoreApiError), readReceivers()]);
     if (viewAgeMs(this) > SUSPECT_VIEW_AGE_MS) this.#polls.health.hurry();

@@ -3,7 +3,7 @@
 
 import { isReceiverFailing } from "./alarms.js";
 import { button, html, redraw, table } from "../widgets/markup.js";
-import { number, formatShortTime } from "../localization/localization.js";
+import { number, formatShortTime, localizedTitle } from "../localization/localization.js";
 import { messages } from "./messages/monitoring.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -21,8 +21,8 @@ function failureText(failure) {
   return status ? `HTTP ${status}` : messages.noResponse(failure);
 }
 
-/** @param {Receiver[]} receivers */
-function deliveryHeadline(receivers) {
+/** @param {Receiver[]} receivers @param {boolean} hasDeadElsewhere */
+function deliveryHeadline(receivers, hasDeadElsewhere) {
   if (receivers.length === 0) return messages.noReceivers;
   const sum = (/** @type {"waiting" | "dead_count"} */ name) =>
     receivers.reduce((total, receiver) => total + receiver[name], 0);
@@ -31,7 +31,7 @@ function deliveryHeadline(receivers) {
     dead > 0 && `${messageCount(dead)} ${messages.rejected}`,
     waiting > 0 && `${messageCount(waiting)} ${messages.pending}`,
   ];
-  return parts.filter(Boolean).join(", ") || messages.allDelivered;
+  return parts.filter(Boolean).join(", ") || (hasDeadElsewhere ? messages.allDeliveredHere : messages.allDelivered);
 }
 
 /** @param {Shell} shell @param {Receiver} receiver */
@@ -76,9 +76,24 @@ function deadLettersSection(shell, { receiver, dead, dead_count: count }) {
   );
 }
 
+/** Links to the other openings whose messages were rejected. @param {Shell} shell */
+function otherOpeningsSection(shell) {
+  const links = shell.watch.deadElsewhere.map(({ opening, dead_count: count }) => {
+    const status = shell.openings.find((listed) => listed.opening === opening);
+    const name = status ? `${localizedTitle(status)} (${opening})` : opening;
+    return html("li", {}, html("a", { href: shell.link("webhooks", { opening }) }, name), `: ${messageCount(count)}`);
+  });
+  return html(
+    "div",
+    { class: "dead elsewhere" },
+    html("h3", { class: "alarm" }, messages.rejectedElsewhere),
+    html("ul", {}, links),
+  );
+}
+
 /** @param {Shell} shell */
 function webhooksPage(shell) {
-  const { receivers } = shell.watch;
+  const { receivers, deadElsewhere } = shell.watch;
   if (!receivers) return [html("h2", {}, messages.statusUnavailable)];
   const countCell = (/** @type {number} */ count, /** @type {boolean} */ isRed) =>
     html("td", { class: isRed ? "n alarm" : "n" }, number(count));
@@ -86,7 +101,7 @@ function webhooksPage(shell) {
     html("th", { scope: "col", class: "n" }, name),
   );
   return [
-    html("h2", {}, deliveryHeadline(receivers)),
+    html("h2", {}, deliveryHeadline(receivers, deadElsewhere.length > 0)),
     receivers.length > 0 &&
       table(
         messages.receivers,
@@ -100,6 +115,7 @@ function webhooksPage(shell) {
         "receivers",
       ),
     receivers.filter(({ dead_count: dead }) => dead > 0).map((receiver) => deadLettersSection(shell, receiver)),
+    deadElsewhere.length > 0 && otherOpeningsSection(shell),
   ];
 }
 

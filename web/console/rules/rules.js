@@ -12,6 +12,7 @@ import { phasesForm, phasesTitle } from "./phases-editor.js";
 import { planFileFields } from "../plans/plan-files.js";
 import { disableInactive, policyErrors, policyPatch } from "./policy.js";
 import { allRules } from "./rule-meanings.js";
+import { confirmedTimes } from "./sale-times.js";
 import { admit } from "../shell/sale-actions.js";
 import { number } from "../localization/localization.js";
 import { messages } from "./messages/rules.messages.js";
@@ -89,7 +90,10 @@ function admitForm(shell) {
 const timesForm = (shell) =>
   form(
     { id: "times", class: "fields" },
-    (submittedForm) => sendPatch(shell, "", patchOf(submittedForm, shell.status)),
+    async (submittedForm) => {
+      const patch = await confirmedTimes(shell, patchOf(submittedForm, shell.status));
+      if (patch) await sendPatch(shell, "", patch);
+    },
     titleFields(shell.status),
     field(messages.poster, html("input", { name: "poster", type: "url", placeholder: "https://" }), "wide"),
     timeField(messages.saleOpens, "opens_at", shell.zone),

@@ -28,7 +28,11 @@ function timeline(shell) {
       pace: { goneAt: soldOutAt },
     },
   } = shell;
-  const [opensAt, closesAt] = [formatShortTime(status.opens_at, zone), formatShortTime(status.closes_at, zone)];
+  const opensAt = formatShortTime(status.opens_at, zone);
+  const end =
+    status.state === "closed"
+      ? messages.closedMark(status.closed_at ? formatShortTime(status.closed_at, zone) : "")
+      : messages.closesMark(formatShortTime(status.closes_at, zone));
   const line = (/** @type {string} */ name, /** @type {number} */ endPercent) =>
     svgElement("line", { class: name, x1: 0, x2: `${endPercent}%`, y1: "50%", y2: "50%" });
   /** @param {number} x @param {string} y @param {string} text */
@@ -46,7 +50,7 @@ function timeline(shell) {
     line("past", status.state === "closed" ? 100 : timelinePercent(status, shell.now())),
     tickMark(0, "95%", messages.lobbyMark),
     tickMark(LOBBY_PERCENT, "95%", messages.opensMark(opensAt)),
-    tickMark(100, "95%", messages.closesMark(closesAt)),
+    tickMark(100, "95%", end),
     soldOutAt
       ? tickMark(timelinePercent(status, soldOutAt), "0.75em", messages.soldOutMark(formatShortTime(soldOutAt, zone)))
       : "",

@@ -24,6 +24,11 @@ export function queryString(params) {
   return entries.length > 0 ? `?${new URLSearchParams(entries.map(([name, value]) => [name, String(value)]))}` : "";
 }
 
+/** The server keeps the queue tickets of a closed opening in their last state, but nobody waits any more.
+ * @param {Status} status @returns {Status} */
+const withoutTurnedAway = (status) =>
+  status.state === "closed" ? { ...status, lobby: 0, waiting: 0, away: 0, admitted: 0, called: 0 } : status;
+
 export class OpeningClient {
   /** Ordered by start. For a venue's key, only that venue's. @type {Showing[]} */
   showings = [];
@@ -89,7 +94,7 @@ export class OpeningClient {
   async refresh() {
     const status = await this.fresh("", { compact: true });
     await this.#loadShowings(status);
-    this.#status = status;
+    this.#status = withoutTurnedAway(status);
   }
 
   /** Takes the status from the list of openings, unless a newer one is known.
@@ -98,7 +103,7 @@ export class OpeningClient {
     const newest = () =>
       this.#status && Date.parse(this.#status.server_time) >= Date.parse(listed.server_time) ? this.#status : listed;
     await this.#loadShowings(newest());
-    this.#status = newest();
+    this.#status = withoutTurnedAway(newest());
   }
 
   /** @param {Status} status */

@@ -20,7 +20,7 @@ const MANUAL_ADMISSION_COUNT = 10;
 function progressText(shell) {
   const { status, watch: monitor, zone, showings } = shell;
   const hasSeats = showings.length > 0;
-  const free = seatsLeft(shell);
+  const free = Math.max(seatsLeft(shell) - monitor.setAside, 0);
   const { booked } = monitor.sales?.total ?? status.seats;
   const [opensAt, freeSeats, sold] = [formatShortTime(status.opens_at, zone), units.seats(free), units.seats(booked)];
   const [lobby, waiting] = [formatPeople(status.lobby), formatPeople(status.waiting)];
@@ -38,12 +38,13 @@ function progressText(shell) {
     case "closed":
       if (!hasSeats) return messages.waitingRoomClosed;
       return messages.saleOver(sold);
-    default:
+    default: {
       if (!hasSeats) return messages.inQueue(waiting);
       if (status.ended) return messages.saleOver(sold);
       if (status.sold_out) return messages.soldOut;
-      if (!soldOutTime) return messages.seatsLeft(freeSeats);
-      return messages.sellOutForecast(freeSeats, soldOutTime);
+      const left = soldOutTime ? messages.sellOutForecast(freeSeats, soldOutTime) : messages.seatsLeft(freeSeats);
+      return monitor.setAside > 0 ? `${left} ${messages.setAside(units.seats(monitor.setAside))}` : left;
+    }
   }
 }
 

@@ -12,10 +12,12 @@ import { planFileFields } from "../plans/plan-files.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import { formatDateTime } from "../localization/localization.js";
 import { showingLabel } from "./showing-label.js";
+import { extendSale, extensionButton } from "../schedule/sale-end.js";
 import { blockText } from "../schedule/stated-halls.js";
 import { addPlan, blocksInNewPlan } from "./replacement-plans.js";
 import { messages } from "./messages/showings.messages.js";
 import { messages as planMessages } from "../plans/messages/plans.messages.js";
+import { messages as scheduleMessages } from "../schedule/messages/schedule.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
 /**
@@ -27,6 +29,7 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {Node[]} fields
  * @property {string} deed The submit button's label
  * @property {(impact: ChangeImpact) => (string | false)[]} follows Lists the consequences
+ * @property {(impact: ChangeImpact) => Node | null} [remedy] A button that avoids one of the consequences
  * @property {(impact: ChangeImpact) => Promise<object | null>} [patch] Builds the PATCH body; null if the user cancels
  * @property {(reason: string, impact: ChangeImpact) => Promise<void>} [save]
  *   Replaces `patch` for a change that goes beyond this showing
@@ -49,6 +52,19 @@ const confirmChange = (kind, impact, yes) =>
     type: { count: impact.bookings, label: messages.confirmBookings(impact.bookings) },
   });
 
+/** The showing at its new time, if the sale would then end before it. Otherwise null.
+ * @param {Shell} shell @param {ChangeImpact} impact */
+function movedPastSaleEnd({ status }, { form, showing }) {
+  const { starts_at: start, ends_at: typedEnd } = editedValues(form);
+  const [from, to, saleEnd] = [showing.starts_at, start, status.closes_at].map(Date.parse);
+  // Some sales are meant to end before their showings.
+  if (status.state === "closed" || showing.cancelled || showing.sale_ended || !(from <= saleEnd && saleEnd < to))
+    return null;
+
+  const movedEnd = showing.ends_at && new Date(Date.parse(showing.ends_at) + to - from).toISOString();
+  return { ...showing, starts_at: start, ends_at: typedEnd === undefined ? movedEnd : typedEnd };
+}
+
 /** @param {Shell} shell @param {ChangeImpact["showing"]} showing @returns {ChangeKind} */
 const postponementChange = (shell, { time_zone: zone }) => ({
   name: [messages.rescheduleKind, messages.rescheduleKindHint],
@@ -60,11 +76,17 @@ const postponementChange = (shell, { time_zone: zone }) => ({
     return [
       messages.rescheduleEffect(newTime),
       Date.parse(at) < shell.now() && messages.timeInPast,
+      movedPastSaleEnd(shell, impact) !== null && scheduleMessages.afterSaleEnd(units.showings(1)),
       Boolean(impact.showing.ends_at) && messages.endMovesWithStart,
       bookingsKeptText(impact),
       shopNotificationText(shell, messages.rescheduleNotifiesShop),
       messages.noAutomaticRefunds,
     ];
+  },
+  remedy(impact) {
+    const moved = movedPastSaleEnd(shell, impact);
+    const extend = (/** @type {number} */ end) => extendSale(shell, shell.selected, end).then(() => shell.refresh());
+    return moved && extensionButton([moved], shell.status.rules, extend);
   },
   async patch(impact) {
     const patch = editedValues(impact.form);
@@ -136,11 +158,11 @@ function planReplacement(shell) {
 /** @param {Shell} shell @param {ChangeImpact["showing"]} showing
  * @param {import("../prices/fares.js").PriceList} prices The prices of the showing's plan
  * @param {import("../prices/ticket-types.js").EditableTicketType[]} types The showing's ticket types, to edit
- * @param {import("../prices/fares.js").Prices} standard The hall's standard prices
+ * @param {import("../schedule/stated-halls.js").StatedHall} [hall] Undefined if it could not be read
  * @returns {Record<string, ChangeKind>} */
-export const changeKinds = (shell, showing, prices, types, standard) => ({
+export const changeKinds = (shell, showing, prices, types, hall) => ({
   correct: correctionChange(shell, showing),
-  prices: priceChange(shell, showing, prices, types, standard),
+  prices: priceChange(shell, showing, prices, types, hall),
   postpone: postponementChange(shell, showing),
   ...(showing.cancelled ? { reopen: reopeningChange(shell) } : { cancel: cancellationChange(shell) }),
   ...(!showing.cancelled && !showing.sale_ended && { end: saleEnding(shell, showing) }),

@@ -2,6 +2,7 @@
 // The screen that changes a showing. It previews the consequences and the affected bookings first.
 
 import { changeKinds } from "./change-kinds.js";
+import { filmDetails } from "./film-change.js";
 import { dayOf } from "../programme/day-layout.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import { hallFinder, statedHalls } from "../schedule/stated-halls.js";
@@ -15,9 +16,11 @@ import { formatTotals } from "../localization/localization.js";
 import { locatingOverlaps } from "../localization/overlap-text.js";
 import { shownNames } from "./rename-place.js";
 import { showingLabel } from "./showing-label.js";
-import { listedShowingsParam } from "./showing-search.js";
 import { revenueOf } from "../report/revenue.js";
 import { messages } from "./messages/showings.messages.js";
+
+/** Another film can have other translations. @param {import("../shell/shell.js").Showing} showing */
+const titleFieldNames = (showing) => Object.keys(titleValues(showing)).join();
 
 /** @type {import("../screens.js").Mount} */
 export async function mount(section, shell) {
@@ -25,11 +28,16 @@ export async function mount(section, shell) {
   const initial = shell.showings.find(({ showing }) => showing === shell.asked.get("showing"));
   if (!initial) return section.append(html("h2", {}, messages.unknownShowing));
   const { showing: id, plan, cancelled, sale_ended: hasSaleEnded, prices: initialPrices } = initial;
-  const { prices } = await shell.plan(plan);
+  const initialTitleFields = titleFieldNames(initial);
+  const readSales = () => shell.fresh("/sales", { only: id });
+  // The monitor's figures can still be those of the previous screen, which lack this showing.
+  const [{ prices }, initialSales] = await Promise.all([shell.plan(plan), readSales()]);
+  const latestSales = () =>
+    shell.watch.sales?.showings.some(({ showing }) => showing === id) ? shell.watch.sales : initialSales;
   const types = unsent.state ?? editableTypes(withOverrides(prices, initialPrices).ticket_types);
   // Only a price change needs the halls, and it reads them again. Their failure must not prevent a cancellation.
   const halls = (await statedHalls(shell.selected).catch(ignoreApiError)) ?? [];
-  const kinds = changeKinds(shell, initial, prices, types, hallFinder(halls)(initial)?.standard.prices ?? {});
+  const kinds = changeKinds(shell, initial, prices, types, hallFinder(halls)(initial));
   let kind = new Map(Object.entries(kinds)).get(shell.asked.get("kind") ?? "") ?? kinds.correct;
   let hasSent = false;
   const [title, fields, consequenceList, reason] = [
@@ -38,6 +46,7 @@ export async function mount(section, shell) {
     html("ul", { class: "follows" }),
     reasonField(),
   ];
+  const remedy = html("p", { class: "acts remedy" });
   const submitButton = html("button", { class: "main", form: "changed", name: "change" });
   const programmeLink = html("a", { class: "button" }, messages.toProgramme);
   const choices = Object.entries(kinds).map(([value, option]) => {
@@ -75,12 +84,13 @@ export async function mount(section, shell) {
   };
 
   function refresh() {
-    const stake = impactFrom(shell.watch.sales);
+    const stake = impactFrom(latestSales());
     const { showing } = stake;
     // Prices are saved as a whole, so a stale form would overwrite a colleague's change.
     const isRepriced = JSON.stringify(showing.prices) !== JSON.stringify(initialPrices);
     const hasOtherState = showing.cancelled !== cancelled || showing.sale_ended !== hasSaleEnded;
-    if (hasOtherState || showing.plan !== plan || isRepriced) {
+    const hasOtherTitleFields = titleFieldNames(showing) !== initialTitleFields;
+    if (hasOtherState || showing.plan !== plan || isRepriced || hasOtherTitleFields) {
       if (!hasSent) shell.tell(messages.reloaded, true);
       return void shell.mount();
     }
@@ -89,6 +99,7 @@ export async function mount(section, shell) {
       shares_hall: false,
       region: null,
       external_id: null,
+      ...filmDetails(showing),
       ...showing,
       ...titleValues(showing),
       ...shownNames(showing),
@@ -103,6 +114,7 @@ export async function mount(section, shell) {
       consequenceList,
       kind.follows(stake).map((line) => line && html("li", {}, line)),
     );
+    redraw(remedy, kind.remedy?.(stake));
     redraw(submitButton, kind.deed);
     programmeLink.href = shell.link("programme", { at: showing.venue, day: dayOf(showing) });
   }
@@ -110,10 +122,10 @@ export async function mount(section, shell) {
   async function send() {
     if (kind.save) {
       hasSent = true;
-      return kind.save(reason.input.value, impactFrom(shell.watch.sales));
+      return kind.save(reason.input.value, impactFrom(latestSales()));
     }
 
-    const impact = impactFrom(await shell.fresh("/sales", listedShowingsParam(shell)));
+    const impact = impactFrom(await readSales());
     const patch = await kind.patch?.(impact);
     if (!patch) return;
     if (Object.keys(patch).length === 0) return shell.tell(messages.nothingChanged, true);
@@ -132,6 +144,7 @@ export async function mount(section, shell) {
       {},
       html("h2", {}, messages.effectsTitle),
       consequenceList,
+      remedy,
       html(
         "p",
         { class: "acts" },

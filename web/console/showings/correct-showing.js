@@ -2,35 +2,15 @@
 // The form that corrects one showing's film, venue and id, and says whether it shares its hall.
 
 import { acceptsDuplicates } from "./external-ids.js";
+import { filmFields, withFilm } from "./film-change.js";
 import { resolveVenue, knownVenue } from "./place-names.js";
-import { runningTimeMs } from "../schedule/occupancy.js";
-import { confirmDialog, showDialog } from "../widgets/dialogs.js";
-import { patchOf, readInput, timeField, titleFields, venueFields } from "../widgets/edits.js";
+import { confirmDialog } from "../widgets/dialogs.js";
+import { patchOf, titleFields, venueFields } from "../widgets/edits.js";
 import { html } from "../widgets/markup.js";
 import { messages } from "./messages/showings.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
 /** @import { Shell, Showing } from "../shell/shell.js" */
-
-/** The change of a showing's end that goes with a new title. Null if staff go back.
- * @param {Shell} shell @param {Showing} showing @param {string} title */
-async function endFor(shell, showing, title) {
-  const lengthMs = runningTimeMs(title, shell.showings);
-  if (lengthMs) return { ends_at: new Date(Date.parse(showing.starts_at) + lengthMs).toISOString() };
-  if (!showing.ends_at) return {};
-
-  // Only staff can tell a corrected spelling from another film.
-  const end = timeField(messages.otherFilmEnds, "ends_at", showing.time_zone, false);
-  const answer = await showDialog({
-    title: messages.otherFilmTitle(title),
-    fields: [end],
-    no: messages.goBack,
-    instead: { same: messages.sameFilm },
-    yes: messages.otherFilm,
-  });
-  if (answer === "no") return null;
-  return answer === "same" ? {} : { ends_at: readInput(/** @type {HTMLInputElement} */ (end.querySelector("input"))) };
-}
 
 /** A corrected spelling would make a second venue, which could sell the same hall again. @param {string} venue */
 const acceptsNewVenue = (venue) =>
@@ -47,6 +27,7 @@ export const correctionChange = (shell, initial) => ({
   name: [messages.detailsKind, messages.detailsKindHint],
   fields: [
     ...titleFields(initial),
+    ...filmFields(),
     ...venueFields(),
     html(
       "div",
@@ -57,7 +38,8 @@ export const correctionChange = (shell, initial) => ({
   deed: messages.saveDetails,
   follows: ({ bookings }) => [messages.detailsEffect, bookings > 0 && messages.bookingsKept(units.bookings(bookings))],
 
-  async patch({ form, showing }) {
+  async patch(impact) {
+    const { form, showing } = impact;
     const patch = patchOf(form, showing);
     if (patch.venue) {
       if (showing.venue && !knownVenue(shell, patch.venue) && !(await acceptsNewVenue(patch.venue))) return null;
@@ -65,7 +47,6 @@ export const correctionChange = (shell, initial) => ({
     }
     if (patch.external_id && !(await acceptsDuplicates(shell, shell.opening, [{ ...showing, ...patch }]))) return null;
 
-    const end = patch.title ? await endFor(shell, showing, patch.title) : {};
-    return end && { ...patch, ...end };
+    return patch.title ? withFilm(shell, impact, patch) : patch;
   },
 });

@@ -21,7 +21,15 @@ import {
   startBrowserAndService,
   waitForText,
 } from "../support/index.mjs";
-import { addedShowing, dayInSeoul, inSeoul, publishOpening, showingOf, stateFacts } from "./venue-fixtures.mjs";
+import {
+  addedShowing,
+  dayInSeoul,
+  inSeoul,
+  publishOpening,
+  sellSeats,
+  showingOf,
+  stateFacts,
+} from "./venue-fixtures.mjs";
 
 /** @import { Page } from "playwright-core" */
 
@@ -120,22 +128,80 @@ test("an opening from JSON is refused if its hall is in use", async () => {
   await closeContexts(context);
 });
 
-test("a showing gets the end of its new film, and keeps its end only if the title was corrected", async () => {
+test("a showing gets the end and details of its new film, and keeps its own only if the title was corrected", async () => {
   await publishDay("lyra");
+  const dune = { film_code: "1", age_rating: "12+", distributor: "North", titles: { ko: "듄" } };
+  const tosca = { film_code: "2", age_rating: "15+", distributor: "South", titles: { ja: "トスカ" } };
+  await service.operate("PATCH", "lyra/showings/tosca", tosca);
+  await service.operate("PATCH", "lyra/showings/dune", dune);
+  await sellSeats(service, "lyra", "dune", ["A1"]);
   const { context, page } = await open({ screen: "change", opening: "lyra", showing: "dune" });
-  /** @param {string} title @param {string} [answer] */
-  async function endAfterRetitling(title, answer) {
+  /** @param {string} title @param {string} answer */
+  async function retitled(title, answer) {
     await page.fill("#changed [name=title]", title);
     await page.click("[name=change]");
-    if (answer) await page.click(`dialog [value=${answer}]`);
+    await waitForText(page, "dialog", "1 booking will stay");
+    await page.click(`dialog [value=${answer}]`);
     await waitForText(page, "#changed h2", title);
-    const { ends_at: end } = await readShowing("lyra", "dune", (showing) => showing.title === title);
-    return end && new Date(end).toISOString();
+    const showing = await readShowing("lyra", "dune", (it) => it.title === title);
+    const { film_code, age_rating, distributor, titles, ends_at: end } = showing;
+    // JSON leaves out what the showing does not have.
+    return JSON.parse(
+      JSON.stringify({ film_code, age_rating, distributor, titles, end: end ? new Date(end) : undefined }),
+    );
   }
 
-  assert.equal(await endAfterRetitling("Dune 2", "same"), inSeoul(DAY, "14:00"));
-  assert.equal(await endAfterRetitling("Tosca"), inSeoul(DAY, "15:00"));
-  assert.equal((await endAfterRetitling("A Short", "yes")) ?? null, null);
+  await page.fill("#changed [name=age_rating]", "All");
+  await assertAccessibleFullPage(page, "showing-details");
+  assert.deepEqual(await retitled("Dune 2", "same"), { ...dune, age_rating: "All", end: inSeoul(DAY, "14:00") });
+  assert.deepEqual(await retitled("Tosca", "yes"), { ...tosca, end: inSeoul(DAY, "15:00") });
+  await page.waitForSelector("#changed [name='titles.ja']");
+  await page.fill("#changed [name=distributor]", "West");
+  assert.deepEqual(await retitled("A Short", "yes"), { distributor: "West" });
+  await closeContexts(context);
+});
+
+test("a change names the bookings of any showing, and warns of a sale that would end before a showing", async () => {
+  await publishDay("mira");
+  const lastDay = dayInSeoul(5);
+  await service.operate("PATCH", "mira", {
+    drains_at: inSeoul(lastDay, "20:00"),
+    closes_at: inSeoul(lastDay, "22:00"),
+  });
+  await sellSeats(service, "mira", "tosca", ["A1"]);
+  const { context, page } = await open({ screen: "change", opening: "mira", showing: "tosca", kind: "cancel" });
+  /** @param {string} drains @param {string} closes */
+  const waitForTimes = (drains, closes) =>
+    pollOpening(service, "mira", "", (status) =>
+      [status.drains_at, status.closes_at].every((at, index) => Date.parse(at) === Date.parse([drains, closes][index])),
+    );
+  await waitForText(page, ".follows", "1 booking will be cancelled");
+
+  await page.check("[name=kind][value=postpone]");
+  await page.fill("[name=starts_at]", `${lastDay}T21:00`);
+  assert.doesNotMatch(await page.innerText(".follows"), /sale ends/);
+  await page.fill("[name=starts_at]", `${lastDay}T23:00`);
+  await waitForText(page, ".follows", "The sale ends before 1 showing.");
+  await assertAccessibleFullPage(page, "past-sale-end");
+  await page.click("[name=extend-sale]");
+  await waitForTimes(inSeoul(lastDay, "24:00"), inSeoul(lastDay, "26:00"));
+  await page.waitForSelector("[name=extend-sale]", { state: "detached" });
+
+  await goToScreen(page, "rules");
+  await page.click("details:has(#times) summary");
+  await page.fill("[name=closes_at]", `${DAY}T13:00`);
+  await page.click("#times button");
+  await waitForText(page, "dialog", "The sale ends before 1 showing.");
+  await page.click("dialog [value=no]");
+
+  const later = dayInSeoul(9);
+  await page.fill("[name=closes_at]", `${later}T22:00`);
+  await page.click("#times button");
+  await waitForText(page, "dialog [value=yes]", /Close the queue on .*20:00/);
+  await confirmDialog(page);
+  await waitForTimes(inSeoul(later, "20:00"), inSeoul(later, "22:00"));
+  await goToScreen(page, "tonight");
+  await waitForText(page, ".queue-closing", "20:00");
   await closeContexts(context);
 });
 

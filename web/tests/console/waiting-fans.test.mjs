@@ -10,6 +10,7 @@ import {
   createApiKey,
   newContext,
   openConsole,
+  pollOpening,
   startBrowserAndService,
   waitForText,
 } from "../support/index.mjs";
@@ -68,6 +69,8 @@ test("among many venues, those where most seats are wanted come first, and lead 
   await page.goBack();
   // Of four free seats, one is for the fan who came alone. The party of four does not fit.
   await waitForText(page, "#waiting-fans tr:has-text('Riverside')", "3 (1 set aside)");
+  const { free } = (await pollOpening(service, opening)).seats;
+  await waitForText(page, "#call", `${free - 1} seats left. Set aside for called fans: 1 seat.`);
 
   await service.operate("POST", `${opening}/drain`);
   await waitForText(page, "body", /stays open for \d people away or waiting for a venue/);

@@ -53,6 +53,8 @@ export const en = {
 
   outOf: "of",
   inQueue: "In queue",
+  /** @param {string} time */
+  queueCloses: (time) => `The queue closes: ${time}. The sale then ends once everyone in it has had their turn.`,
   /** @param {string} count */
   peoplePerMinute: (count) => `${count} per minute`,
   /** @param {string} count */

@@ -51,6 +51,7 @@ export const ko = {
 
   outOf: "/",
   inQueue: "대기",
+  queueCloses: (time) => `대기열 마감: ${time}. 이후 대기자가 모두 입장하면 판매가 끝납니다.`,
   peoplePerMinute: (count) => `분당 ${count}명`,
   seatsPerBooking: (count) => `건당 ${count}석`,
   held: "선택·결제 중",

@@ -60,6 +60,8 @@ export const en = {
   rejected: "rejected",
   pending: "pending",
   allDelivered: "All webhooks were delivered",
+  allDeliveredHere: "This opening’s webhooks were delivered",
+  rejectedElsewhere: "Other openings have rejected messages",
   deliveredExceptRejected: "All delivered, except those below.",
   upToDate: "Up to date.",
   delivering: "Delivering.",

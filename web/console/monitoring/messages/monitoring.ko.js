@@ -46,6 +46,8 @@ export const ko = {
   rejected: "거절됨",
   pending: "전달 중",
   allDelivered: "모두 전달되었습니다",
+  allDeliveredHere: "이 티켓 오픈의 메시지는 모두 전달되었습니다",
+  rejectedElsewhere: "다른 티켓 오픈에 거절된 메시지가 있습니다",
   deliveredExceptRejected: "아래 항목을 제외하고 모두 전달되었습니다.",
   upToDate: "모두 전달되었습니다.",
   delivering: "전달하고 있습니다.",

@@ -52,6 +52,19 @@ export const en = {
   queueCloses: "Queue closes (optional)",
   saleEnds: "Sale ends",
   saveChanges: "Save changes",
+  goBack: "Go back",
+  saveAnyway: "Save anyway",
+  earlierEndTitle: "End the sale before its showings?",
+  moveQueueTitle: "Move the closing of the queue too?",
+  /** @param {string} time */
+  queueEndsSale: (time) =>
+    `The queue closes on ${time}. Once everyone in it has had their turn, the sale ends for good.`,
+  /** @param {string} time */
+  moveQueue: (time) => `Close the queue on ${time}`,
+  keepQueueTime: "Keep the queue’s time",
+  closedQueueTitle: "The queue is already closed",
+  closedQueueEndsSale:
+    "A later end does not reopen it. Once everyone in it has had their turn, the sale ends for good.",
   add: "Add",
   planAdded: "Seating plan added. Add its showings under Programme.",
   planShortName: "Short name, e.g. hall-1",

@@ -7,6 +7,8 @@ export const en = {
   opensMark: (opensAt) => `${opensAt} opens`,
   /** @param {string} closesAt */
   closesMark: (closesAt) => `${closesAt} closes`,
+  /** @param {string} time Empty if it is not known */
+  closedMark: (time) => `${time} closed`.trim(),
   /** @param {string} time */
   soldOutMark: (time) => `sold out at about ${time}`,
   announce: "Announce…",
@@ -89,6 +91,8 @@ export const en = {
   soldOut: "Sold out.",
   /** @param {string} seats */
   seatsLeft: (seats) => `${seats} left.`,
+  /** @param {string} seats */
+  setAside: (seats) => `Set aside for called fans: ${seats}.`,
   /** @param {string} seats @param {string} time */
   sellOutForecast: (seats, time) => `${seats} left; at this pace, sold out at about ${time}.`,
   loading: "Loading…",

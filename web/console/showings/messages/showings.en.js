@@ -50,7 +50,7 @@ export const en = {
   planKind: "Replace the seating plan",
   planKindHint: "after sales start, seats can only be added",
   detailsKind: "Edit details",
-  detailsKindHint: "title, venue, ID or a shared hall; bookings stay",
+  detailsKindHint: "film, venue, ID or a shared hall; bookings stay",
   cancelKind: "Cancel the showing",
   cancelKindHint: "and all its bookings",
   rescheduleKind: "Reschedule",
@@ -105,13 +105,7 @@ export const en = {
   searchPlaceholder: "Film, venue, hall, day or time",
   searchLabel: "Find a showing",
 
-  fromNowOn: "From now on: make these the hall’s standard prices",
-  fromNowOnEffect: "These prices apply to this showing, and to the hall’s upcoming ones without prices of their own:",
-  standardChanges: "Showings that are added later, and the next opening, get these prices too.",
   standardKept: "The hall’s standard prices, which new showings get, stay as they are.",
-  standardTitle: "Change the standard prices?",
-  /** @param {string} showings */
-  standardReprices: (showings) => `This changes the prices of ${showings}.`,
   /** @param {string} venue @param {string} own */
   otherVenue: (venue, own) => `Another venue: this showing is at ${venue}, and you are at ${own}.`,
 
@@ -121,8 +115,16 @@ export const en = {
   /** @param {string} title */
   otherFilmTitle: (title) => `Is “${title}” another film?`,
   otherFilmEnds: "Its end, if you know it",
-  sameFilm: "Same film, keep the end",
+  otherFilmEffect: "Another film does not keep this one’s end, code, age rating, distributor and translated titles.",
+  sameFilm: "Same film",
   otherFilm: "Another film",
+  /** @param {string} title */
+  replaceFilmTitle: (title) => `Show “${title}” instead?`,
+  replaceFilm: "Replace the film",
+  filmCodeField: "Film code (optional)",
+  ageRatingField: "Age rating (optional)",
+  distributorField: "Distributor (optional)",
+  ageRating: "Age rating",
   /** @param {string} venue */
   newVenueTitle: (venue) => `Move this showing to a new venue, “${venue}”?`,
   newVenueRisk:
