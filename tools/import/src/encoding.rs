@@ -5,13 +5,13 @@ mod country;
 #[cfg(test)]
 pub(crate) mod tests;
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 use std::fmt;
 use std::path::Path;
 use std::str::FromStr;
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{EUC_KR, Encoding, SHIFT_JIS};
+use encoding_rs::{EUC_KR, Encoding, ISO_8859_2, ISO_8859_7, SHIFT_JIS, UTF_8, WINDOWS_1250, WINDOWS_1253};
 use serde::{Serialize, Serializer};
 use usher_text::text_file::{self, DecodeError};
 
@@ -23,6 +23,8 @@ use crate::text::sanitize;
 
 /// Limits the time that a guess takes for a large table.
 const MAX_GUESSED_BYTES: usize = 64 * 1024;
+/// From about 15 different Hangul syllables on, chardetng needs no hint.
+const MIN_DISTINCT_BYTES_WITHOUT_HINT: usize = 24;
 const MAX_SAMPLE_NAMES: usize = 12;
 const MAX_SAMPLE_NAME_CHARS: usize = 40;
 
@@ -52,17 +54,21 @@ impl FromStr for ChosenEncoding {
 /// How to read the tables that are not Unicode. Without an encoding or a country, they are refused.
 #[derive(Debug, Clone, Copy, Default, clap::Args)]
 pub struct Decoding {
-    /// Encoding of the tables that are not Unicode, such as cp949, cp932 or windows-1252. By default it is guessed, with
-    /// the time zone or else the terminal's language as a hint.
+    /// Encoding of the tables that are not Unicode, such as cp949, cp932 or windows-1252. Without it, a table must be
+    /// in the encoding of Windows in the country of the time zone, or else of the terminal's language.
     #[arg(long, value_name = "NAME")]
     encoding: Option<ChosenEncoding>,
     #[arg(skip = Country::of_terminal())]
     country: Option<Country>,
+    /// Whether somebody sees the names before they are used, so that another country's encoding may be guessed too.
+    #[arg(skip)]
+    is_previewed: bool,
 }
 
 impl Decoding {
+    /// For the API's checks, which change nothing and return the table's names.
     pub fn new(encoding: Option<ChosenEncoding>, language: Option<UploadLanguage>) -> Self {
-        Self { encoding, country: language.map(Country::of_language) }
+        Self { encoding, country: language.map(Country::of_language), is_previewed: true }
     }
 
     /// Takes the hint from the first of `zones` that has a country, because a venue's place says more about its files
@@ -87,7 +93,14 @@ impl Decoding {
 
         let encoding = match (self.encoding, self.country) {
             (Some(ChosenEncoding(encoding)), _) => encoding,
-            (None, Some(country)) => guess(bytes, country),
+            (None, Some(country)) => match guess(bytes, Some(country)) {
+                encoding if encoding.is_single_byte() && is_mostly_utf_8(bytes) => UTF_8,
+                encoding if self.is_previewed => encoding,
+                encoding if encoding == windows_encoding(country) && !has_other_script(bytes, encoding) => {
+                    encoding
+                }
+                _ => return Err(ImportError::new(Cause::UnknownEncoding, &[])),
+            },
             (None, None) => return Err(ImportError::new(Cause::UnknownEncoding, &[])),
         };
         let (text, encoding, is_malformed) = encoding.decode(bytes);
@@ -101,12 +114,43 @@ impl Decoding {
     }
 }
 
-fn guess(bytes: &[u8], country: Country) -> &'static Encoding {
+fn guess(bytes: &[u8], country: Option<Country>) -> &'static Encoding {
     // chardetng skips leading ASCII quickly, so only what follows it is limited.
     let end = bytes.len().min(Encoding::ascii_valid_up_to(bytes) + MAX_GUESSED_BYTES);
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     detector.feed(&bytes[..end], end == bytes.len());
-    detector.guess(Some(country.as_tld()), Utf8Detection::Deny)
+    detector.guess(country.as_ref().map(Country::as_tld), Utf8Detection::Deny)
+}
+
+/// Returns the encoding in which Excel saves CSV in `country`.
+fn windows_encoding(country: Country) -> &'static Encoding {
+    // Without any text, chardetng returns what the country's web pages used.
+    match guess(b"", Some(country)) {
+        encoding if encoding == ISO_8859_2 => WINDOWS_1250,
+        encoding if encoding == ISO_8859_7 => WINDOWS_1253,
+        encoding => encoding,
+    }
+}
+
+/// Returns whether a table is clearly not in `expected`. chardetng trusts its hint so much that it reads most Japanese
+/// tables as Korean in Korea, and Korean ones as Chinese in China.
+fn has_other_script(bytes: &[u8], expected: &'static Encoding) -> bool {
+    // Each cell counts once, so that one short name in every row does not outweigh the others.
+    let cells = bytes.split(|byte| b",;\t\r\n".contains(byte)).filter(|cell| !cell.is_ascii());
+    let text = Vec::from_iter(BTreeSet::from_iter(cells)).join(&b'\n');
+    let distinct = BTreeSet::from_iter(text.iter().filter(|byte| !byte.is_ascii()));
+
+    let found = guess(&text, None);
+    distinct.len() >= MIN_DISTINCT_BYTES_WITHOUT_HINT
+        && found != expected
+        && !(found.is_single_byte() && expected.is_single_byte())
+}
+
+/// Recognises UTF-8 with a few rows in another encoding. Any bytes are valid in a single-byte encoding, so that would
+/// garble all the other rows.
+fn is_mostly_utf_8(bytes: &[u8]) -> bool {
+    let valid = bytes.utf8_chunks().flat_map(|chunk| chunk.valid().chars()).filter(|c| !c.is_ascii());
+    valid.count() >= bytes.utf8_chunks().filter(|chunk| !chunk.invalid().is_empty()).count()
 }
 
 /// Returns the first cells that a wrong encoding would garble. Those with digits come last, because a table's amounts

@@ -93,6 +93,48 @@ fn a_table_that_is_not_unicode_is_refused_without_a_hint() {
 }
 
 #[test]
+fn a_command_refuses_a_table_that_is_not_in_the_encoding_of_its_country() {
+    for (encoding, categories, zone) in [
+        (WINDOWS_1252, "12,50\u{a0}€|Kids™|8,00\u{a0}€", "Europe/Paris"),
+        (WINDOWS_1252, "Amélie|Réduit", "Asia/Seoul"),
+        (EUC_KR, "겨울 기차|종이 달|상영관|일반석", "Europe/Berlin"),
+        (EUC_KR, "겨울 기차|종이 달|상영관|일반석|청소년|해운대|범죄도시", "Asia/Shanghai"),
+        (SHIFT_JIS, "指定席|自由席|紙の月|冬の列車|千と千尋の神隠し|アリーナ|シニア", "Asia/Seoul"),
+    ] {
+        let bytes = SavedTable::new(encoding, &hall_with(categories)).bytes;
+        let command = Decoding::default().in_zones([zone]);
+        assert_eq!(text_of(command, &bytes), Err(Cause::UnknownEncoding), "{categories}");
+
+        let console = Decoding::new(None, None).in_zones([zone]);
+        assert!(text_of(console, &bytes).is_ok(), "the console shows the names and offers other encodings");
+    }
+}
+
+#[test]
+fn a_long_korean_table_is_read_in_korea_however_often_it_repeats_a_short_name() {
+    for name in ["R석", "A층", "英雄"] {
+        let table = hall_with(
+            &(format!("{name}|").repeat(300) + "겨울 기차|종이 달|상영관|일반석|청소년|해운대|범죄도시"),
+        );
+        let saved = SavedTable::new(EUC_KR, &table);
+        assert_eq!(text_of(saved.decoding(), &saved.bytes), Ok(table), "{name}");
+    }
+}
+
+#[test]
+fn utf_8_with_a_row_in_another_encoding_is_refused() {
+    let bytes = [hall_with("Bühne|Größe").as_bytes(), b"A3,Cin\xe9"].concat();
+    assert_eq!(text_of(Decoding::default().in_zones(["Europe/Berlin"]), &bytes), Err(Cause::InvalidText));
+}
+
+#[test]
+fn a_polish_table_is_read_in_the_encoding_of_windows_and_not_that_of_the_web() {
+    let table = hall_with("Śląska|Loża|Miejsca stojące|Środek");
+    let bytes = SavedTable::new(WINDOWS_1250, &table).bytes;
+    assert_eq!(text_of(Decoding::default().in_zones(["Europe/Warsaw"]), &bytes), Ok(table));
+}
+
+#[test]
 fn a_chosen_encoding_overrides_the_guess_but_not_unicode() {
     let table = hall_with("R석");
     let decoding = chosen("CP949").in_zones(["Asia/Tokyo"]);
