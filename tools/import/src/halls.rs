@@ -27,6 +27,7 @@ pub(crate) use self::marks::mentions_blocking;
 use crate::cause::Cause;
 use crate::files::{ImportError, MAX_ERRORS};
 use crate::sheet::Sheet;
+use crate::sheet::values::parse_whole_number;
 
 /// Maximum number of table columns. A grid needs one for each seat of a row.
 const MAX_COLUMNS: usize = 1_000;
@@ -202,7 +203,7 @@ fn find_seats(
     mapping: &HallMapping,
     is_price_table: bool,
 ) -> Result<ParsedSeats, ImportError> {
-    let (_, rows) = sheet.with_ascii_alphanumerics().rows(MAX_COLUMNS, columns::is_heading)?;
+    let (_, rows) = sheet.rows(MAX_COLUMNS, columns::is_heading)?;
     let marks = Marks::new(&mapping.plan_marks)?;
     let may_be_grid = mapping.plan_columns.is_empty() && !columns::has_heading(&rows);
     let mut found = match may_be_grid.then(|| grid::read(&rows, &marks)).flatten() {
@@ -275,13 +276,6 @@ fn assign_seat_ids(entries: &[SeatEntry]) -> Result<Vec<SeatId>, Vec<ImportError
     if faults.is_empty() { Ok(ids) } else { Err(faults) }
 }
 
-/// Parses a whole number, also accepting `7.0` and `7,00`, which some programs export for `7`.
-fn parse_whole_number(text: &str) -> Option<u32> {
-    let whole = text.split_once(['.', ',']).filter(|(_, rest)| matches!(*rest, "0" | "00"));
-    let digits = whole.map_or(text, |(whole, _)| whole);
-    digits.parse().ok().filter(|_| !digits.starts_with('+'))
-}
-
 /// Parses a row name or a seat number. Removes the Korean suffix `counter` (`열` for rows, `번` for seats),
 /// which usher's pages add themselves. Returns `None` for ranges, lists and dates.
 pub(crate) fn parse_label(text: &str, counter: char) -> Option<String> {
@@ -305,7 +299,7 @@ fn split_label(text: &str, numbered_rows: bool) -> Option<(String, String)> {
     let text = text.strip_suffix('번').unwrap_or(text);
     let before = text.trim_end_matches(|c: char| c.is_ascii_digit());
     let number = parse_whole_number(&text[before.len()..])?;
-    let row = parse_label(before.trim_end_matches([' ', '-']), '열')?;
+    let row = parse_label(before.trim_end_matches([' ', '-', '－']), '열')?;
     let is_lettered = row.chars().count() <= 3 && row.chars().all(char::is_alphabetic);
     let is_numbered = parse_whole_number(&row).is_some() && (numbered_rows || before.contains('열'));
     (is_lettered || is_numbered).then(|| (row, number.to_string()))

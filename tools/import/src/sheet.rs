@@ -1,5 +1,6 @@
 //! Reads a CSV or xlsx file as rows of text.
 
+pub(crate) mod values;
 #[cfg(feature = "xlsx")]
 mod workbook;
 
@@ -60,11 +61,26 @@ pub(crate) struct RowFormat {
 /// A non-empty table row with its line number.
 pub(crate) struct Row {
     pub(crate) line: usize,
+    /// The cells in their [plain](values::plain) form.
     pub(crate) cells: csv::StringRecord,
+    /// The cells as the file has them, if any differs.
+    written: Option<csv::StringRecord>,
     pub(crate) format: Arc<RowFormat>,
 }
 
 impl Row {
+    fn new(line: usize, written: csv::StringRecord, format: Arc<RowFormat>) -> Self {
+        if written.iter().all(|cell| values::plain(cell) == cell) {
+            return Self { line, cells: written, written: None, format };
+        }
+        Self { line, cells: written.iter().map(values::plain).collect(), written: Some(written), format }
+    }
+
+    /// Returns a cell as the file has it, for text that may only look like a number, such as the title `2.0`.
+    pub(crate) fn written_cell(&self, at: usize) -> &str {
+        self.written.as_ref().unwrap_or(&self.cells).get(at).unwrap_or("")
+    }
+
     /// Returns the format of the cell in column `at`, or of the merged cell that covers that column.
     pub(crate) fn spanning_format(&self, at: usize) -> CellFormat {
         let cells = &self.format.cells;
@@ -211,22 +227,6 @@ impl Sheet {
         self.text.contains(is_match)
     }
 
-    /// Replaces the full-width letters and digits of East Asian keyboards with ASCII.
-    pub(crate) fn with_ascii_alphanumerics(&self) -> Self {
-        let narrow = |c: char| match c {
-            '０'..='９' | 'Ａ'..='Ｚ' | 'ａ'..='ｚ' => {
-                char::from_u32(u32::from(c) - 0xfee0).unwrap_or(c)
-            }
-            _ => c,
-        };
-        Self {
-            text: self.text.chars().map(narrow).collect(),
-            separators: self.separators,
-            formats: self.formats.clone(),
-            encoding: self.encoding.clone(),
-        }
-    }
-
     /// Returns the size of the text, in bytes.
     pub(crate) fn len(&self) -> usize {
         self.text.len()
@@ -274,7 +274,7 @@ impl Sheet {
             let (line, byte) = cells.position().map_or((1, 0), |at| (at.line() as usize, at.byte() as usize));
             let empty = bytes.iter().skip(byte).take_while(|b| **b == b'\n').count();
             let line = line + empty;
-            Row { line, cells, format: Arc::clone(self.formats.get(&line).unwrap_or(&plain)) }
+            Row::new(line, cells, Arc::clone(self.formats.get(&line).unwrap_or(&plain)))
         });
         rows.filter(|row| row.non_empty_cells().next().is_some())
     }

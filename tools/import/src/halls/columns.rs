@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use super::list::is_total_or_footnote;
 use super::{parse_label, split_label};
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingCandidate, MappingField};
 use crate::prices::heading::{COUNT_WORDS, is_in_word_list, words};
+use crate::sheet::values::is_missing;
 use crate::sheet::{Row, SAMPLE_ROWS, is_hangul};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -136,12 +138,17 @@ pub(super) struct SeatListColumns<'a> {
     pub(super) ignored_columns: Vec<usize>,
     /// For each column, whether it has text in the heading or in any line below.
     is_filled: Vec<bool>,
+    /// For each column, whether any seat has a value in it.
+    has_values: Vec<bool>,
 }
 
 impl<'a> SeatListColumns<'a> {
     pub(super) fn detect(rows: &'a [Row], chosen: &[String]) -> Result<Self, ImportError> {
         let (start, head) = start(rows).ok_or_else(|| ImportError::new(Cause::NotAHall, &[]))?;
         let example = rows.get(start).ok_or_else(|| ImportError::new(Cause::NotAHall, &[]))?;
+        let width = head.unwrap_or(example).len();
+        let is_seat =
+            |row: &&Row| head.is_none_or(|head| head.cells != row.cells) && !is_total_or_footnote(row);
         let mut columns = Self {
             heading_row: head,
             first_seat_row_index: start,
@@ -149,8 +156,14 @@ impl<'a> SeatListColumns<'a> {
             column_by_role: BTreeMap::new(),
             note_columns: Vec::new(),
             ignored_columns: Vec::new(),
-            is_filled: vec![false; head.unwrap_or(example).len()],
+            is_filled: vec![false; width],
+            has_values: vec![false; width],
         };
+        for row in rows[start..].iter().filter(is_seat) {
+            for (has_values, cell) in columns.has_values.iter_mut().zip(&row.cells) {
+                *has_values |= !is_missing(cell);
+            }
+        }
         for row in head.into_iter().chain(&rows[start..]) {
             columns
                 .is_filled
@@ -228,6 +241,15 @@ impl<'a> SeatListColumns<'a> {
         self.is_filled.len()
     }
 
+    pub(super) fn has_values(&self, at: usize) -> bool {
+        self.has_values[at]
+    }
+
+    /// Returns whether column `at` can have `role`. An optional column without values says nothing.
+    fn can_have(&self, at: usize, role: ColumnRole) -> bool {
+        self.has_values(at) || matches!(role, ColumnRole::Seat | ColumnRole::To)
+    }
+
     pub(super) fn unused_columns(&self) -> Vec<usize> {
         let used =
             self.column_by_role.values().flatten().chain(&self.note_columns).chain(&self.ignored_columns);
@@ -253,8 +275,8 @@ impl<'a> SeatListColumns<'a> {
             "" => format!("{}, ...", self.first_seat_row.cell(at)),
             heading => format!("{heading}: {}, ...", self.first_seat_row.cell(at)),
         };
-        let mut candidates =
-            Vec::from_iter(choices.into_iter().map(|at| candidate((at + 1).to_string(), described(at))));
+        let choices = choices.into_iter().filter(|at| self.has_values(*at));
+        let mut candidates = Vec::from_iter(choices.map(|at| candidate((at + 1).to_string(), described(at))));
         if !matches!(role, "seat" | "x" | "y") {
             candidates.push(candidate("none".to_owned(), "no column".to_owned()));
         }
@@ -295,7 +317,9 @@ impl<'a> SeatListColumns<'a> {
         };
 
         match role {
-            Some(role) => self.column_by_role.extend([(role, at)]),
+            Some(role) => {
+                self.column_by_role.insert(role, at.filter(|at| self.can_have(*at, role)));
+            }
             None if name == NOTES => self.note_columns.extend(at),
             None => self.ignored_columns.extend(at),
         }
@@ -327,6 +351,7 @@ impl<'a> SeatListColumns<'a> {
             ColumnRole::Count if self.index_of(ColumnRole::To).is_none() => found.clear(),
             _ => {}
         }
+        found.retain(|at| self.can_have(*at, role));
 
         match found[..] {
             [] => {}

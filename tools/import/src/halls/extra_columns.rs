@@ -9,6 +9,7 @@ use crate::cause::Cause;
 use crate::files::{ImportError, MappingCandidate, MappingField};
 use crate::prices::heading::{self, NOTE_WORDS, is_in_word_list, mentions, words};
 use crate::sheet::Row;
+use crate::sheet::values::is_missing;
 
 const STATUS_WORDS: &str = "status state 상태";
 /// Headings of columns that only help people to find a seat.
@@ -27,7 +28,7 @@ pub(super) fn classify(
         let title = columns.heading(at);
         let cells = Vec::from_iter(seats.iter().map(|row| row.cell(at)));
         let values: HashSet<&str> = cells.iter().copied().collect();
-        let Some(example) = cells.iter().find(|cell| !cell.is_empty()) else { continue };
+        let Some(example) = cells.iter().find(|cell| !is_missing(cell)) else { continue };
 
         let are_flags = values.iter().all(|cell| flags::is_flag(cell));
         let is_serial = values.len() == cells.len()

@@ -15,6 +15,7 @@ use crate::cause::Cause;
 use crate::files::ImportError;
 use crate::prices::heading::{TOTAL_WORDS, is_in_word_list, words};
 use crate::sheet::Row;
+use crate::sheet::values::without_zero_decimals;
 
 const FLAG_ROLES: [(ColumnRole, Meaning); 6] = [
     (ColumnRole::Wheelchair, WHEELCHAIR),
@@ -46,7 +47,8 @@ pub(super) fn read(
     }
 
     extra_columns::classify(&mut columns, &seats, is_price_table)?;
-    let ignored = [columns.unused_columns(), columns.ignored_columns.clone()].concat();
+    let mut ignored = [columns.unused_columns(), columns.ignored_columns.clone()].concat();
+    ignored.retain(|at| columns.has_values(*at));
     found.ignored_parts.columns = ignored.into_iter().map(|at| columns.heading_or_number(at)).collect();
 
     let flags = Vec::from_iter(
@@ -138,7 +140,7 @@ fn is_subtotal(row: &Row, columns: &SeatListColumns<'_>) -> bool {
 
 /// Returns whether a table line is a total or a footnote. A line with only a row name, or with the wrong
 /// separator, counts as an incomplete seat instead.
-fn is_total_or_footnote(row: &Row) -> bool {
+pub(super) fn is_total_or_footnote(row: &Row) -> bool {
     let first = row.non_empty_cells().next().unwrap_or("");
     let is_sentence = first.split_whitespace().count() > 2 && !first.contains([';', '\t', '|']);
     words(first).first().is_some_and(|word| is_in_word_list(word, TOTAL_WORDS))
@@ -173,7 +175,7 @@ fn parse_seat(
         ("", _) => None,
         (x, y) => Some(Point { x: parse_coordinate(x)?, y: parse_coordinate(y)? }),
     };
-    let mut floor = required(ColumnRole::Floor)?.to_owned();
+    let mut floor = without_zero_decimals(required(ColumnRole::Floor)?).to_owned();
     if floor.parse::<u8>().is_ok() {
         floor.push(if columns.is_korean(ColumnRole::Floor) { '층' } else { 'F' });
     }

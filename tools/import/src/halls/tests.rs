@@ -171,7 +171,7 @@ fn ambiguous_or_invalid_hall_files_are_rejected_with_their_cause() {
         ("Seat,Kind\nA1,sofa", "line 2: `sofa` is not a kind"),
         ("Seat,Blocked\nA1,maybe", "line 2: `maybe` under `Blocked`"),
         ("Seat,x,y\nA1,1,5,2", "line 2: `2` has no heading"),
-        ("Seat;x;y\nA1;1,200;NaN", "line 2: `1,200` is not a coordinate"),
+        ("Seat;x;y\nA1;1,200;2", "line 2: `1,200` is not a coordinate"),
         ("Seat,x,y\nA1,1,1\nA2,1,1", "line 3: this seat has the same position"),
         (",1,2,3\nA,R,R,x", "line 2: `x` can be a seat or a gap"),
         ("A1,A2,piano,A4", "line 1: `piano` is not a seat"),

@@ -6,6 +6,7 @@ use usher_events::plan::Money;
 use super::Unit;
 use crate::cause::Cause;
 use crate::files::ImportError;
+pub(super) use crate::sheet::values::is_blank;
 
 /// Characters that can only be thousands separators, never decimal separators.
 const THOUSANDS_SEPARATORS: [char; 6] = [' ', '\u{a0}', '\u{202f}', '\u{2009}', '\'', '’'];
@@ -89,11 +90,6 @@ pub(super) fn is_amount(cell: &str) -> bool {
         .is_ok_and(|(_, number, _)| number.chars().all(is_of_number))
 }
 
-/// Whether a cell is empty or a dash.
-pub(super) fn is_blank(cell: &str) -> bool {
-    cell.chars().all(|c| "-‐–—―−－".contains(c))
-}
-
 /// Returns the ISO codes that a currency symbol, name or code may stand for.
 pub(super) fn currency_codes(sign: &str) -> Vec<String> {
     let sign = sign.to_uppercase();
@@ -101,8 +97,8 @@ pub(super) fn currency_codes(sign: &str) -> Vec<String> {
         "€" | "EURO" | "EUROS" | "유로" => "EUR",
         // A backslash that means yen has been replaced by now: see `Backslash`.
         "₩" | "￦" | "\\" | "원" | "WON" => "KRW",
-        "£" | "POUNDS" => "GBP",
-        "$" | "DOLLAR" | "DOLLARS" | "달러" => "USD CAD AUD NZD SGD HKD TWD MXN ARS CLP COP",
+        "£" | "￡" | "POUNDS" => "GBP",
+        "$" | "＄" | "DOLLAR" | "DOLLARS" | "달러" => "USD CAD AUD NZD SGD HKD TWD MXN ARS CLP COP",
         "¥" | "￥" => "JPY CNY",
         "YEN" | "円" | "엔" => "JPY",
         code if Money::is_currency(code) => code,

@@ -3,8 +3,11 @@
 use std::collections::BTreeSet;
 
 use jiff::civil::Weekday;
+use jiff::tz::Offset;
 
 use super::DateOrder;
+pub(super) use crate::sheet::values::is_blank;
+use crate::sheet::values::without_zero_decimals;
 
 /// Longer cells are not parsed as dates or times. This bounds the search for the split between date and time.
 const MAX_CELL_CHARS: usize = 80;
@@ -14,6 +17,8 @@ const MAX_LIST_CHARS: usize = 400;
 const MAX_RANGE_TOKENS: usize = 13;
 /// Cinemas write times after midnight with hours above 24: 25:10 is 01:10 on the next day.
 pub(super) const MAX_HOUR: u32 = 30;
+/// No time zone is further from UTC.
+const MAX_OFFSET_HOURS: i32 = 14;
 const MONTHS: &str = "january february march april may june july august september october november december";
 const WEEKDAYS: &str = "monday tuesday wednesday thursday friday saturday sunday";
 const KOREAN_WEEKDAYS: &str = "월 화 수 목 금 토 일";
@@ -179,6 +184,8 @@ pub(super) struct WrittenTime {
     /// Minutes since the midnight that starts the row's date. May exceed a day.
     pub(super) minutes: u32,
     pub(super) style: ClockStyle,
+    /// The offset from UTC, as in `19:00+09:00` or `10:00Z`. Without one, the time is the venue's.
+    pub(super) offset: Option<Offset>,
 }
 
 fn parse_time(tokens: &[Token<'_>]) -> Option<WrittenTime> {
@@ -217,6 +224,11 @@ fn parse_time(tokens: &[Token<'_>]) -> Option<WrittenTime> {
         {
             (hour, minute)
         }
+        [Number(hour), Mark(':'), Number(minute), Mark(':'), Number("00"), Mark('.'), Number(fraction)]
+            if minute.len() == 2 && fraction.bytes().all(|digit| digit == b'0') =>
+        {
+            (hour, minute)
+        }
         _ => return None,
     };
 
@@ -234,7 +246,56 @@ fn parse_time(tokens: &[Token<'_>]) -> Option<WrittenTime> {
     };
 
     let hour = hour.checked_add(24 * days).filter(|hour| *hour <= MAX_HOUR && minute < 60)?;
-    Some(WrittenTime { minutes: hour * 60 + minute, style })
+    Some(WrittenTime { minutes: hour * 60 + minute, style, offset: None })
+}
+
+/// Splits an offset from UTC off the end of `tokens`. `is_iso` is set after the `T` of an ISO 8601 timestamp.
+fn split_offset<'a, 'b>(tokens: &'a [Token<'b>], is_iso: bool) -> Option<(&'a [Token<'b>], Offset)> {
+    use Token::{Mark, Number, Word};
+    // Java adds the zone's name to the offset, as in `+09:00[Asia/Seoul]`.
+    let end =
+        tokens.iter().position(|token| *token == Mark('[')).filter(|_| tokens.last() == Some(&Mark(']')));
+    let (rest, sign, hours, minutes) = match tokens[..end.unwrap_or(tokens.len())] {
+        [ref rest @ .., Word("z" | "utc" | "gmt", _)] => return Some((rest, Offset::UTC)),
+        [ref rest @ .., Mark(sign), Number(hours), Mark(':'), Number(minutes)] => {
+            (rest, sign, hours, Some(minutes))
+        }
+        [ref rest @ .., Mark(sign), Number(both)] if both.len() == 4 => {
+            (rest, sign, &both[..2], Some(&both[2..]))
+        }
+        [ref rest @ .., Mark(sign), Number(hours)] => (rest, sign, hours, None),
+        _ => return None,
+    };
+
+    // People write the range `23:00-01:00`, and `01:00+1` for the next day. Programs write seconds or a `T`.
+    let has_seconds = rest.iter().filter(|token| **token == Mark(':')).count() == 2;
+    let rest = match rest {
+        [time @ .., Word("utc" | "gmt", _)] => time,
+        _ if hours.len() == 2 && (is_iso || has_seconds || (sign == '+' && minutes.is_some())) => rest,
+        _ => return None,
+    };
+
+    let hours = hours.parse::<i32>().ok().filter(|hours| *hours <= MAX_OFFSET_HOURS)?;
+    let minutes = minutes.unwrap_or("0").parse::<i32>().ok().filter(|minutes| *minutes < 60)?;
+    let seconds = match sign {
+        '+' => (hours * 60 + minutes) * 60,
+        '-' | '−' => (hours * 60 + minutes) * -60,
+        _ => return None,
+    };
+    Some((rest, Offset::from_seconds(seconds).ok()?))
+}
+
+fn parse_time_with_offset(tokens: &[Token<'_>], is_iso: bool) -> Option<WrittenTime> {
+    let (tokens, offset) = split_offset(tokens, is_iso)?;
+    let time = match *tokens {
+        // Calendar files have `20360314T100000Z`.
+        [Token::Number(all)] if is_iso && all.len() == 6 => {
+            parse_time(&[Token::Number(all.strip_suffix("00")?)])?
+        }
+        _ => parse_time(tokens).filter(|_| is_iso || is_clearly_time(tokens))?,
+    };
+    let style = if time.style == ClockStyle::Unknown { ClockStyle::TwentyFourHours } else { time.style };
+    (time.minutes < 24 * 60).then_some(WrittenTime { style, offset: Some(offset), ..time })
 }
 
 /// A parsed date or time cell. It has a date, a time, or both. `until` is set if the time is a range.
@@ -246,6 +307,10 @@ pub(super) struct WrittenCell {
 }
 
 fn parse_times(tokens: &[Token<'_>]) -> Option<WrittenCell> {
+    if let Some(time) = parse_time_with_offset(tokens, false) {
+        return Some(WrittenCell { time: Some(time), ..WrittenCell::default() });
+    }
+
     let is_dash = |token: &Token<'_>| {
         matches!(token, Token::Mark('-' | '–' | '—' | '~' | '～' | '〜') | Token::Word("to", _))
     };
@@ -279,7 +344,11 @@ fn parse_cell(cell: &str, whole: fn(&[Token<'_>]) -> Option<WrittenCell>) -> Opt
     // as the time 20:27.
     whole(&tokens).or_else(|| {
         (1..tokens.len()).map(|at| tokens.split_at(at)).find_map(|(date, times)| {
-            let times = parse_times(times).filter(|_| is_clearly_time(times))?;
+            let is_iso = matches!(date.last(), Some(Token::Word("t", true)));
+            let times = match parse_time_with_offset(times, is_iso) {
+                Some(time) => WrittenCell { time: Some(time), ..WrittenCell::default() },
+                None => parse_times(times).filter(|_| is_clearly_time(times))?,
+            };
             Some(WrittenCell { date: Some(parse_date(date)?), ..times })
         })
     })
@@ -326,18 +395,16 @@ pub(super) fn time_list(cell: &str) -> Option<Vec<WrittenCell>> {
 
 /// Returns whether a cell has times that cannot be anything else, unlike `1930` or `12.50`.
 pub(super) fn has_clear_times(cell: &str) -> bool {
-    time_list(cell).is_some() && is_clearly_time(&tokenize(&normalized(cell)))
-}
-
-/// Returns whether a cell is empty or a dash.
-pub(super) fn is_blank(cell: &str) -> bool {
-    ["", "-", "–", "—"].contains(&cell)
+    time_list(cell)
+        .is_some_and(|times| times[0].date.is_some() || is_clearly_time(&tokenize(&normalized(cell))))
 }
 
 /// Parses a running time, in minutes.
 pub(super) fn running_time(cell: &str) -> Option<u32> {
     use Token::{Mark, Number, Word};
-    let text = cell.to_lowercase();
+    let (number, unit) =
+        cell.split_at(cell.find(|c: char| !c.is_ascii_digit() && c != '.' && c != ',').unwrap_or(cell.len()));
+    let text = without_zero_decimals(number).to_owned() + &unit.to_lowercase();
     let (hours, minutes) = match tokenize(text.trim_end_matches('.'))[..] {
         [Number(minutes)] | [Number(minutes), Word("m" | "min" | "mins" | "minutes" | "분", _)] => {
             ("0", minutes)

@@ -9,6 +9,7 @@ use super::names::name_key;
 use super::{Programme, ScheduleOptions, cells, implied, skipped};
 use crate::cause::Cause;
 use crate::files::ImportError;
+use crate::sheet::values::is_missing;
 use crate::sheet::{Row, SAMPLE_ROWS};
 
 pub(super) struct Columns<'a> {
@@ -80,6 +81,11 @@ impl<'a> Columns<'a> {
         self.by_role.get(&role).map_or("", |at| row.cell(*at))
     }
 
+    /// Like [`Row::written_cell`].
+    pub(super) fn written_cell<'r>(&self, row: &'r Row, role: Role) -> &'r str {
+        self.by_role.get(&role).map_or("", |at| row.written_cell(*at))
+    }
+
     /// Returns whether the dates are in a column, in the cells of the starts, or in their headings.
     pub(super) fn has_dates(&self) -> bool {
         let is_dated = |at: &usize| self.is_day(*at) || self.has_date_and_time(*at);
@@ -149,8 +155,8 @@ impl<'a> Columns<'a> {
 
     fn detected_role(&self, at: usize) -> Option<Role> {
         let heading = self.headings.cell(at);
-        let has_heading =
-            |role| (0..self.samples.len()).any(|other| heading_role(self.headings.cell(other)) == Some(role));
+        let filled = || (0..self.samples.len()).filter(|other| !self.samples[*other].is_empty());
+        let has_heading = |role| filled().any(|other| heading_role(self.headings.cell(other)) == Some(role));
         let is_start = (self.has_times(at) || self.has_times_like_others(at))
             && ((heading_role(heading) != Some(Role::Start) && headings::may_head_starts(heading))
                 || self.continues_starts(at)
@@ -163,6 +169,8 @@ impl<'a> Columns<'a> {
             Some(Role::Weekday) if self.mostly(at, |cell| cell.contains(|c: char| c.is_ascii_digit())) => {
                 Some(Role::Date)
             }
+            Some(Role::AgeRating) if self.mostly(at, is_score) => Some(Role::Ignored),
+            Some(role) if role.is_film_detail() && self.has(role) => Some(Role::Ignored),
             // One end cannot belong to several starts.
             role if (is_start || role == Some(Role::Start))
                 && self.has(Role::Start)
@@ -214,7 +222,7 @@ impl<'a> Columns<'a> {
         self.starts.sort_unstable();
         self.formats.sort_unstable();
 
-        // The import supports only an English and a Korean title, so ask the user about any further title column.
+        // The import supports only two titles, so ask the user about any further title column.
         let titles = [Role::Film, Role::TranslatedTitle, Role::EnglishTitle, Role::KoreanTitle];
         let present: Vec<_> = titles.into_iter().filter(|role| self.has(*role)).collect();
         unknown.extend(present.iter().rev().skip(2).filter_map(|role| self.by_role.remove(role)));
@@ -251,12 +259,18 @@ fn is_start_or_length(heading: &str) -> bool {
     name_key(heading) == "상영시간"
 }
 
+/// Returns whether a cell under `Rating` is a reviewer's score, such as `7.8`, `4/5` or `★★★`.
+fn is_score(cell: &str) -> bool {
+    let is_decimal = cell.contains(['.', ',']) && cell.replace(',', ".").parse::<f32>().is_ok();
+    is_decimal || cell.contains('★') || ["/5", "/10", "%"].iter().any(|end| cell.ends_with(end))
+}
+
 fn samples<'a>(headings: &Row, rows: &'a [Row]) -> Vec<Vec<&'a str>> {
     let width = rows.iter().chain([headings]).map(Row::width).max().unwrap_or(0);
     let mut samples = vec![Vec::new(); width];
     for row in rows.iter().filter(|row| row.non_empty_cells().nth(1).is_some() && !skipped::is_total(row)) {
         for (at, (values, cell)) in samples.iter_mut().zip(&row.cells).enumerate() {
-            let is_value = !cells::is_blank(cell) && cell != headings.cell(at);
+            let is_value = !is_missing(cell) && cell != headings.cell(at);
             if values.len() < SAMPLE_ROWS && is_value && !values.contains(&cell) {
                 values.push(cell);
             }

@@ -17,7 +17,11 @@ pub(super) enum Role {
     EnglishTitle,
     /// The film's title in the other language: Korean if the `Film` column is English, and the reverse.
     TranslatedTitle,
+    FilmCode,
+    AgeRating,
+    Distributor,
     Venue,
+    Region,
     Hall,
     Date,
     Weekday,
@@ -31,11 +35,11 @@ pub(super) enum Role {
 }
 
 /// Each role with its name in `--column` and its recognised headings, normalised by `name_key`.
-pub(super) const ROLES: [(Role, &str, &str); 14] = [
+pub(super) const ROLES: [(Role, &str, &str); 18] = [
     (
         Role::Film,
         "film",
-        "film movie title filmtitle movietitle filmname moviename feature show event production originaltitle \
+        "film movie title filmtitle movietitle filmname moviename feature show event production originaltitle movienm \
          영화 영화명 영화제목 제목 작품 작품명 상영작 공연 공연명 원제",
     ),
     (
@@ -48,9 +52,27 @@ pub(super) const ROLES: [(Role, &str, &str); 14] = [
         Role::EnglishTitle,
         "english-title",
         "english englishtitle titleen titleenglish titleinenglish filmen filmenglish englishname 영문제목 영어제목 \
-         영문명 영제 영문영화명 제목영문 제목영어 영화명영문",
+         영문명 영제 movienmen 영문영화명 제목영문 제목영어 영화명영문",
     ),
     (Role::TranslatedTitle, "translated-title", "translatedtitle translation localtitle 번역제목 번역"),
+    (
+        Role::FilmCode,
+        "film-code",
+        "filmcode moviecode titlecode filmid movieid titleid filmno filmnumber moviecd kobiscode kobis 영화코드 영화대표코드 \
+         대표코드 작품코드 영화번호 kobis코드 kobis영화코드",
+    ),
+    (
+        Role::AgeRating,
+        "age-rating",
+        "agerating rating rated age agelimit cert certificate certification classification contentrating mpaa mpaarating \
+         bbfc fsk watchgrade watchgradenm 관람등급 관람가 상영등급 영화등급 연령등급 심의등급 관람연령",
+    ),
+    (
+        Role::Distributor,
+        "distributor",
+        "distributor distributors distributorname distributedby 배급사 배급사명 배급",
+    ),
+    (Role::Region, "region", "region regionname 지역 지역명"),
     (
         Role::Venue,
         "venue",
@@ -95,13 +117,8 @@ pub(super) const ROLES: [(Role, &str, &str); 14] = [
         "format",
         "format version 2d3d subdub 포맷 버전 상영포맷 상영타입 상영형태 상영방식 상영유형 자막더빙 더빙자막",
     ),
-    // Columns with film details or serial numbers are ignored without asking, because they cannot affect sales.
-    (
-        Role::Ignored,
-        "ignore",
-        "no nr genre director cast distributor country rating agerating cert certificate 번호 순번 연번 회차 장르 감독 출연 배급사 \
-         국가 관람등급 관람가",
-    ),
+    // Columns with other film details or serial numbers are ignored without asking, because they cannot affect sales.
+    (Role::Ignored, "ignore", "no nr genre director cast country 번호 순번 연번 회차 장르 감독 출연 국가"),
 ];
 const NUMBERED_START_WORDS: &str = "show shows showing showings showtime screening screenings session sessions time start \
     회 회차 상영 회상영 시간";
@@ -124,6 +141,13 @@ pub(super) fn heading_role(cell: &str) -> Option<Role> {
     };
     let numbered = || is_numbered_start(cell).then_some(Role::Start);
     if cell == "#" { Some(Role::Ignored) } else { find(cell).or_else(without_remark).or_else(numbered) }
+}
+
+impl Role {
+    /// Returns whether the role describes a film, and cannot change what is sold.
+    pub(super) fn is_film_detail(self) -> bool {
+        matches!(self, Self::AgeRating | Self::Distributor)
+    }
 }
 
 pub(super) fn role_name(role: Role) -> &'static str {

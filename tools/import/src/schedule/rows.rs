@@ -1,21 +1,26 @@
 //! Parses a schedule's rows into entries, one for each showing.
 
-use std::collections::{BTreeMap, HashMap};
+mod film_cells;
+#[cfg(test)]
+pub(super) mod tests;
+
+use std::collections::BTreeMap;
 
 use jiff::civil::Weekday;
 use usher_events::plan::Titles;
 
 use super::cells::{self, ClockStyle, WrittenCell, WrittenDate, WrittenTime};
 use super::columns::Columns;
-use super::headings::{Role, excluded_starts, is_format};
+use super::films::{self, RowFilm};
+use super::headings::{Role, excluded_starts};
 use super::names::{name_key, tidy};
 use super::skipped::SkippedLines;
 use super::times::DAY_START_MINUTES;
 use super::{EmptyCells, question};
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingField};
-use crate::prices::heading::words;
-use crate::sheet::{Row, is_hangul};
+use crate::sheet::Row;
+use crate::sheet::values::without_zero_decimals;
 
 const MAX_NAME_CHARS: usize = 200;
 const EVENING_MINUTES: u32 = 17 * 60;
@@ -26,10 +31,10 @@ const TITLE_ROLES: [Role; 4] = [Role::Film, Role::KoreanTitle, Role::EnglishTitl
 #[derive(Clone)]
 pub(super) struct Entry {
     pub(super) line: usize,
+    pub(super) film: RowFilm,
+    /// This and the next four fields describe the film as [`films::identify`] finds it, and are empty until then.
     pub(super) title: String,
     pub(super) titles: Titles,
-    /// The words of the format columns, which are added to the titles once all rows are read.
-    formats: Vec<String>,
     pub(super) film_code: Option<String>,
     pub(super) age_rating: Option<String>,
     pub(super) distributor: Option<String>,
@@ -44,6 +49,8 @@ pub(super) struct Entry {
     pub(super) weekday: Option<Weekday>,
     pub(super) start: WrittenTime,
     pub(super) start_text: String,
+    /// The date in the cell of a start with an offset. It may be another than the venue's.
+    pub(super) instant_date: Option<WrittenDate>,
     /// Whether the date and the start are in one cell, which makes it the calendar date even after midnight.
     pub(super) is_timestamp: bool,
     /// Whether the start's heading, its band or the other starts in its row suggest that it lacks a PM.
@@ -113,10 +120,7 @@ pub(super) fn read<'a>(
         return Err(errors);
     }
 
-    share_translations(&mut entries);
-    for Entry { title, titles, formats, .. } in &mut entries {
-        titles.values_mut().chain([title]).for_each(|title| add_formats(title, formats));
-    }
+    films::share_among_rows(&mut entries);
     Ok(entries)
 }
 
@@ -140,37 +144,8 @@ fn mark_doubtful_starts(entries: &mut [Entry]) {
 }
 
 impl Entry {
-    /// Returns `title` without a format at its end, such as `(3D)`, in lower case.
-    pub(super) fn without_format(&self, title: &str) -> String {
-        let title = tidy(title);
-        let parts = title.strip_suffix(')').and_then(|rest| rest.rsplit_once('('));
-        let film = parts.filter(|(_, format)| is_format(format) || *format == self.formats.join(" "));
-        film.map_or(title.as_str(), |(film, _)| film.trim_end()).to_lowercase()
-    }
-}
-
-/// Appends the formats that `title` does not mention yet: `Dune (3D 자막)`.
-fn add_formats(title: &mut String, formats: &[String]) {
-    let own = words(title);
-    let lacking = formats.iter().filter(|format| !words(format).iter().all(|word| own.contains(word)));
-    let lacking = Vec::from_iter(lacking.map(String::as_str)).join(" ");
-    if !lacking.is_empty() {
-        *title = format!("{title} ({lacking})");
-    }
-}
-
-/// Copies a film's translated title from any row that has it to the film's other rows.
-fn share_translations(entries: &mut [Entry]) {
-    let mut known = HashMap::new();
-    for Entry { title, titles, .. } in entries.iter().filter(|entry| !entry.titles.is_empty()) {
-        for name in titles.values().chain([title]) {
-            known.entry(name.clone()).or_insert_with(|| (title.clone(), titles.clone()));
-        }
-    }
-    for entry in entries.iter_mut().filter(|entry| entry.titles.is_empty()) {
-        if let Some(translated) = known.get(&entry.title) {
-            (entry.title, entry.titles) = translated.clone();
-        }
+    pub(super) fn all_titles(&self) -> impl Iterator<Item = &String> + Clone {
+        [&self.title].into_iter().chain(self.titles.values())
     }
 }
 
@@ -183,16 +158,17 @@ impl<'a> RowReader<'a> {
     /// the user chose that.
     fn fill(&mut self, row: &'a Row) -> Result<(), ImportError> {
         let columns = self.columns;
-        let has_title = TITLE_ROLES.iter().any(|role| !columns.cell(row, *role).is_empty());
+        let names_film = self.names_film(row);
         let mut filled = BTreeMap::new();
         let repeatable = [Role::Venue, Role::Hall, Role::Date, Role::Band].into_iter().chain(TITLE_ROLES);
         for role in repeatable.filter(|role| columns.has(*role)) {
-            let cell = columns.cell(row, role);
+            let is_title = TITLE_ROLES.contains(&role);
+            let cell = if is_title { columns.written_cell(row, role) } else { columns.cell(row, role) };
             let above = self.above.get(&role).copied();
             let is_repeated = match role {
                 _ if !cell.is_empty() => DITTO_MARKS.contains(&cell),
                 Role::Band => self.empty_cells == Some(EmptyCells::RepeatWithBand) && above.is_some(),
-                _ if TITLE_ROLES.contains(&role) && has_title => false,
+                _ if is_title && names_film => false,
                 _ if self.empty_cells.is_none() && above.is_some() => return Err(self.ask_about_empty(role)),
                 _ => true,
             };
@@ -204,14 +180,21 @@ impl<'a> RowReader<'a> {
             filled.insert(role, value);
         }
 
-        for role in [Role::Weekday, Role::End, Role::RunningTime] {
+        for role in [Role::Weekday, Role::End] {
             filled.insert(role, columns.cell(row, role));
         }
-        if let Some(above) = self.above.get(&Role::RunningTime)
-            && !has_title
-            && columns.cell(row, Role::RunningTime).is_empty()
-        {
-            filled.insert(Role::RunningTime, above);
+
+        // These cells are merged where those of the film or the venue are.
+        let of_film = [Role::RunningTime, Role::FilmCode, Role::AgeRating, Role::Distributor]
+            .map(|role| (role, !names_film));
+        let repeats_venue = columns.has(Role::Venue) && columns.cell(row, Role::Venue).is_empty();
+        for (role, is_merged) in of_film.into_iter().chain([(Role::Region, repeats_venue)]) {
+            let cell = columns.cell(row, role);
+            let is_repeated = DITTO_MARKS.contains(&cell) || (is_merged && cell.is_empty());
+            filled.insert(
+                role,
+                if is_repeated { self.above.get(&role).copied().unwrap_or_default() } else { cell },
+            );
         }
 
         // Under a repeated film, an empty format can mean the one above or the ordinary one, so the file must say.
@@ -219,7 +202,7 @@ impl<'a> RowReader<'a> {
         for ((format, above), at) in formats.iter_mut().zip(&self.formats).zip(&columns.formats) {
             if DITTO_MARKS.contains(format) {
                 *format = above;
-            } else if !has_title && format.is_empty() && !cells::is_blank(above) {
+            } else if !names_film && format.is_empty() && !cells::is_blank(above) {
                 return Err(ImportError::new(Cause::EmptyCell, &[&columns.headings.cell(*at)]));
             }
         }
@@ -254,27 +237,8 @@ impl<'a> RowReader<'a> {
         checked_name(self.cell(role))
     }
 
-    /// Returns the title and its translations. If there are English and Korean titles, the English one is the main
-    /// title, as in the console's form.
-    fn titles(&self) -> Result<(String, Titles), ImportError> {
-        let mut english = self.name(Role::EnglishTitle)?;
-        let mut korean = self.name(Role::KoreanTitle)?;
-        let mut others = [self.name(Role::Film)?, self.name(Role::TranslatedTitle)?];
-        others.sort_by_key(|title| title.contains(is_hangul));
-        if others[0] != others[1] && !others.contains(&String::new()) && !others[1].contains(is_hangul) {
-            return Err(ImportError::new(Cause::UnknownLanguage, &[&self.cell(Role::TranslatedTitle)]));
-        }
-        for title in others.into_iter().filter(|title| !title.is_empty()) {
-            *(if english.is_empty() { &mut english } else { &mut korean }) = title;
-        }
-        match (english.is_empty(), korean.is_empty() || korean == english) {
-            (true, true) => Err(self.empty_cell_error(
-                TITLE_ROLES.into_iter().find(|it| self.columns.has(*it)).unwrap_or(Role::Film),
-            )),
-            (true, false) => Ok((korean, Titles::new())),
-            (false, true) => Ok((english, Titles::new())),
-            (false, false) => Ok((english, Titles::from([("ko".to_owned(), korean)]))),
-        }
+    fn optional_name(&self, role: Role) -> Result<Option<String>, ImportError> {
+        Ok(Some(self.name(role)?).filter(|name| !name.is_empty()))
     }
 
     fn parse<T>(
@@ -315,7 +279,10 @@ impl<'a> RowReader<'a> {
             let is_excluded_by = |name| excluded_starts(name).contains(&entry.start.minutes);
             if entry.start.style == ClockStyle::Unknown {
                 entry.may_lack_pm = is_excluded_by(heading) || is_excluded_by(self.cell(Role::Band));
-            } else if entry.start.minutes >= DAY_START_MINUTES && is_excluded_by(heading) {
+            } else if entry.start.offset.is_none()
+                && entry.start.minutes >= DAY_START_MINUTES
+                && is_excluded_by(heading)
+            {
                 // A spreadsheet turns a typed 7:30 into 07:30.
                 return Err(ImportError::new(Cause::Contradiction, &[&heading, &entry.start_text]));
             }
@@ -347,8 +314,15 @@ impl<'a> RowReader<'a> {
         // Ignore 00:00 in the date column if there is a start column, because databases export plain dates that way.
         let time_in_date = day.time.filter(|time| time.minutes > 0 || !self.columns.has(Role::Start));
         let minutes = |time: Option<WrittenTime>| time.map(|time| time.minutes);
-        if differ(day.date.as_ref(), start.date.as_ref())
+        let offset = |time: Option<WrittenTime>| time?.offset;
+        let (time, instant_date) = match (offset(start.time), offset(time_in_date)) {
+            (Some(_), _) => (start.time, start.date.clone()),
+            (None, Some(_)) => (time_in_date, day.date.clone()),
+            (None, None) => (start.time.or(time_in_date), None),
+        };
+        if (offset(start.time).is_none() && differ(day.date.as_ref(), start.date.as_ref()))
             || differ(minutes(time_in_date), minutes(start.time))
+            || differ(offset(time_in_date), offset(start.time))
         {
             return Err(ImportError::new(Cause::Contradiction, &[&date_text, &start_text]));
         }
@@ -356,33 +330,31 @@ impl<'a> RowReader<'a> {
             return Err(ImportError::new(Cause::Contradiction, &[&start_text, &end_text]));
         }
 
-        let (title, titles) = self.titles()?;
-        let hall = self.name(Role::Hall)?;
+        let film = self.film()?;
+        // Without its point, the hall `1.00` would be Hall 100.
+        let hall = checked_name(without_zero_decimals(self.cell(Role::Hall)))?;
         if name_key(&hall).is_empty() && self.columns.has(Role::Hall) {
             return Err(self.empty_cell_error(Role::Hall));
         }
 
-        let formats = self.formats.iter().filter(|cell| !cells::is_blank(cell));
         Ok(Entry {
             line,
-            title,
-            titles,
-            formats: formats.map(|cell| checked_name(cell)).collect::<Result<_, _>>()?,
+            film,
+            title: String::new(),
+            titles: Titles::new(),
             is_timestamp: start.date.is_some() || time_in_date.is_some(),
             may_lack_pm: false,
             film_code: None,
             age_rating: None,
             distributor: None,
-            region: None,
-            venue: Some(self.name(Role::Venue)?).filter(|venue| !venue.is_empty()),
+            region: self.detail(Role::Region)?,
+            venue: self.optional_name(Role::Venue)?,
             hall,
             band: self.columns.has(Role::Band).then(|| self.name(Role::Band)).transpose()?,
             date: day.date.or(start.date).ok_or_else(|| bad_date(&date_text))?,
             weekday: self.parse(Role::Weekday, cells::weekday, Cause::BadDate)?,
-            start: start
-                .time
-                .or(time_in_date)
-                .ok_or_else(|| ImportError::new(Cause::BadTime, &[&start_text]))?,
+            start: time.ok_or_else(|| ImportError::new(Cause::BadTime, &[&start_text]))?,
+            instant_date,
             end: end.time.or(start.until).or(day.until),
             end_date: end.date,
             running_minutes: self.parse(Role::RunningTime, cells::running_time, Cause::BadRunningTime)?,

@@ -5,7 +5,8 @@ use std::collections::HashMap;
 
 use jiff::ToSpan;
 use jiff::civil::{Date, DateTime};
-use jiff::tz::{AmbiguousOffset, TimeZone};
+use jiff::tz::{AmbiguousOffset, Offset, TimeZone};
+use usher_events::calendar::business_day;
 pub(super) use usher_events::calendar::local_time as wall_clock;
 use usher_events::time::DAY_START_HOUR;
 use usher_events::time::Timestamp;
@@ -23,11 +24,25 @@ const MAX_OVERNIGHT_MINUTES: u32 = 12 * 60;
 const DAY_MINUTES: u32 = 24 * 60;
 const HALF_YEAR_DAYS: i32 = 183;
 
-/// A showing's wall-clock times.
+/// A date and time on the venue's clock, or at an offset from UTC.
+#[derive(Debug, Clone, Copy)]
+struct ClockTime {
+    at: DateTime,
+    offset: Option<Offset>,
+}
+
+impl ClockTime {
+    /// Returns `None` for a time on the venue's clock.
+    fn instant(self) -> Option<jiff::Timestamp> {
+        self.offset?.to_timestamp(self.at).ok()
+    }
+}
+
+/// A showing's times as its row has them.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct LocalTimes {
-    start: DateTime,
-    end: Option<DateTime>,
+    start: ClockTime,
+    end: Option<ClockTime>,
     /// The date in the showing's row.
     pub(super) date: Date,
 }
@@ -65,7 +80,9 @@ impl Calendar {
         let error =
             |cause, date: &dyn std::fmt::Display| ImportError::new(cause, &[date]).at_line(entry.line);
         let date = self.date(&entry.date).ok_or_else(|| error(Cause::BadDate, &entry.date_text))?;
-        if [entry.weekday, entry.date.weekday].into_iter().flatten().any(|day| day != date.weekday()) {
+        // The venue's weekday at an instant is not known without its time zone.
+        let weekday = entry.weekday.filter(|_| entry.instant_date.is_none());
+        if [weekday, entry.date.weekday].into_iter().flatten().any(|day| day != date.weekday()) {
             return Err(error(Cause::WrongWeekday, &date));
         }
         Ok(date)
@@ -152,6 +169,7 @@ pub(super) fn local_times(
             entry.start.minutes < DAY_START_MINUTES && (!entry.is_timestamp || *latest >= DAY_START_MINUTES);
         *latest = entry.start.minutes.max(*latest);
         let is_next_day = match options.night_times {
+            _ if entry.start.offset.is_some() => false,
             Some(choice) => choice == NightTimes::NextDay && entry.start.minutes < DAY_START_MINUTES,
             None if may_be_next_day
                 && !entry.may_lack_pm
@@ -193,24 +211,29 @@ fn entry_times(
         return Err(ImportError::new(Cause::MorningOrEvening, &[&entry.start_text]));
     }
 
-    let at = |date: Date, minutes: u32| date.at(0, 0, 0, 0).saturating_add(i64::from(minutes).minutes());
+    let at = |date: Date, minutes: u32, WrittenTime { offset, .. }| ClockTime {
+        at: date.at(0, 0, 0, 0).saturating_add(i64::from(minutes).minutes()),
+        offset,
+    };
+    let date_or = |written: &Option<WrittenDate>, default: Date, text: &str| match written {
+        Some(written) => calendar.date(written).ok_or_else(|| ImportError::new(Cause::BadDate, &[&text])),
+        None => Ok(default),
+    };
+    let start_date = date_or(&entry.instant_date, date, &entry.start_text)?;
     let start_minutes = minutes(entry.start, &entry.start_text)? + if is_next_day { DAY_MINUTES } else { 0 };
-    let start = at(date, start_minutes);
+    let start = at(start_date, start_minutes, entry.start);
 
     let Some(end) = entry.end else { return Ok(LocalTimes { start, end: None, date }) };
     let end_minutes = minutes(end, &entry.end_text)?;
     let is_overnight = end_minutes <= start_minutes
         && end_minutes <= LATEST_MORNING_END_MINUTES
         && end_minutes + DAY_MINUTES <= start_minutes + MAX_OVERNIGHT_MINUTES;
-    let end = match &entry.end_date {
-        Some(written) => at(
-            calendar.date(written).ok_or_else(|| ImportError::new(Cause::BadDate, &[&entry.end_text]))?,
-            end_minutes,
-        ),
-        None => at(date, end_minutes + if is_overnight { DAY_MINUTES } else { 0 }),
-    };
+    let next_day_minutes = if is_overnight && entry.end_date.is_none() { DAY_MINUTES } else { 0 };
+    let end = at(date_or(&entry.end_date, start_date, &entry.end_text)?, end_minutes + next_day_minutes, end);
 
-    if end <= start {
+    let is_after_start =
+        end.instant().zip(start.instant()).map_or(end.at > start.at, |(end, start)| end > start);
+    if !is_after_start {
         return Err(ImportError::new(Cause::EndBeforeStart, &[&entry.end_text, &entry.start_text]));
     }
     Ok(LocalTimes { start, end: Some(end), date })
@@ -232,17 +255,53 @@ fn instants(local: DateTime, zone: &TimeZone) -> Vec<Timestamp> {
 }
 
 impl LocalTimes {
-    /// Converts the start and the end from wall-clock times in `zone` to timestamps.
+    /// Returns the date in the row, or the date in `zone` if the start has an offset.
+    pub(super) fn date_in(self, zone: &TimeZone) -> Date {
+        self.start.instant().map_or(self.date, |start| zone.to_datetime(start).date())
+    }
+
+    /// Refuses a row whose other cells mean something else at the venue than at the offset of its start or end.
+    fn check_offsets(self, entry: &Entry, zone: &TimeZone) -> Result<(), ImportError> {
+        let contradiction =
+            |other: &str| ImportError::new(Cause::Contradiction, &[&entry.start_text, &other]);
+        let is_foreign =
+            |time: ClockTime| time.instant().is_some_and(|at| Some(zone.to_offset(at)) != time.offset);
+        if let Some(end) = self.end
+            && end.offset.is_some() != self.start.offset.is_some()
+            && (is_foreign(self.start) || is_foreign(end))
+        {
+            return Err(contradiction(&entry.end_text));
+        }
+
+        let Some(local) = self.start.instant().map(|start| zone.to_datetime(start)) else { return Ok(()) };
+        // An instant is exact, so the date beside it only has to be one that it is listed under.
+        let days = match entry.instant_date {
+            Some(_) => vec![local.date(), business_day(local), self.start.at.date()],
+            None => vec![local.date()],
+        };
+        if !days.contains(&self.date) {
+            return Err(contradiction(&entry.date_text));
+        }
+        if entry.weekday.is_some_and(|weekday| days.iter().all(|day| day.weekday() != weekday)) {
+            return Err(ImportError::new(Cause::WrongWeekday, &[&local.date()]));
+        }
+        Ok(())
+    }
+
+    /// Converts the start and the end to timestamps. Those without an offset are wall-clock times in `zone`.
     pub(super) fn in_zone(
         self,
         entry: &Entry,
         zone: &TimeZone,
         repeated: Option<RepeatedTimes>,
     ) -> Result<(Timestamp, Option<Timestamp>), ImportError> {
-        let choose = |local: DateTime, after: Option<Timestamp>| {
-            let mut instants = instants(local, zone);
+        self.check_offsets(entry, zone)?;
+
+        let choose = |time: ClockTime, after: Option<Timestamp>| {
+            let exact = time.instant().map(|instant| vec![Timestamp(instant.as_millisecond())]);
+            let mut instants = exact.unwrap_or_else(|| instants(time.at, zone));
             instants.retain(|instant| after < Some(*instant));
-            let shown = local.strftime("%F %R");
+            let shown = time.at.strftime("%F %R");
             match (&instants[..], repeated) {
                 ([only], _)
                 | ([only, _], Some(RepeatedTimes::First))

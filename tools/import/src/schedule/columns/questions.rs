@@ -17,7 +17,12 @@ use crate::sheet::is_hangul;
 const MAX_LABEL_CHARS: usize = 40;
 /// Under a heading with one of these words, numbers can name films.
 const FILM_WORDS: &str = "film movie title 영화";
-const OPTIONAL_ROLES: [Role; 9] = [
+/// Any text can be a region or a detail of a film, so these roles are offered only under a heading with such a word.
+const CODE_WORDS: &str = "code id no number key imdb tmdb eidr isan 코드";
+const AGE_WORDS: &str = "age rating grade altersfreigabe 등급 연령";
+const DISTRIBUTOR_WORDS: &str = "distributor distribution dist studio verleih 배급";
+const REGION_WORDS: &str = "region city area state province district 지역 권역 도시 시도";
+const OPTIONAL_ROLES: [Role; 13] = [
     Role::Ignored,
     Role::Hall,
     Role::Start,
@@ -27,6 +32,10 @@ const OPTIONAL_ROLES: [Role; 9] = [
     Role::Band,
     Role::Venue,
     Role::TranslatedTitle,
+    Role::FilmCode,
+    Role::AgeRating,
+    Role::Distributor,
+    Role::Region,
 ];
 
 fn is_name(cell: &str) -> bool {
@@ -62,8 +71,9 @@ impl Columns<'_> {
         }
 
         if let Some(role) = self.missing_role(unknown, programme) {
+            let codes = self.by_role.get(&Role::FilmCode).filter(|_| role == Role::Film);
             let fitting = unknown.iter().filter(|at| self.fits(**at, role, programme));
-            return vec![self.ask_for(role, fitting)];
+            return vec![self.ask_for(role, fitting.chain(codes))];
         }
 
         // A cinema with one site may call its halls theatres.
@@ -99,7 +109,11 @@ impl Columns<'_> {
     /// Returns the first required role that no column has. A missing date is left to the title, unless a column fits.
     fn missing_role(&self, unknown: &[usize], programme: &Programme) -> Option<Role> {
         let is_in_date = self.by_role.get(&Role::Date).is_some_and(|at| self.has_date_and_time(*at));
-        if ![Role::Film, Role::EnglishTitle, Role::KoreanTitle].into_iter().any(|role| self.has(role)) {
+        let has_only_codes =
+            self.has(Role::FilmCode) && !unknown.iter().any(|at| self.fits(*at, Role::Film, programme));
+        if ![Role::Film, Role::EnglishTitle, Role::KoreanTitle].into_iter().any(|role| self.has(role))
+            && !has_only_codes
+        {
             Some(Role::Film)
         } else if !self.has_dates() && unknown.iter().any(|at| self.fits(*at, Role::Date, programme)) {
             Some(Role::Date)
@@ -134,6 +148,7 @@ impl Columns<'_> {
 
     fn fits(&self, at: usize, role: Role, programme: &Programme) -> bool {
         let all = |fits: &dyn Fn(&str) -> bool| self.samples[at].iter().all(|cell| fits(cell));
+        let is_headed = |known| mentions(self.headings.cell(at), known);
         // The halls of a programme that has none yet can have any name.
         let is_open = programme.draft || programme.halls.is_empty();
         let is_priced = |cell: &str| {
@@ -171,6 +186,10 @@ impl Columns<'_> {
                         .get(&Role::Film)
                         .is_some_and(|film| !has_second && is_korean(*film) != is_korean(at))
             }
+            Role::FilmCode => is_headed(CODE_WORDS),
+            Role::AgeRating => is_headed(AGE_WORDS),
+            Role::Distributor => is_headed(DISTRIBUTOR_WORDS),
+            Role::Region => is_headed(REGION_WORDS),
             Role::Hall => {
                 is_in_first_row()
                     && (self.mostly(at, |cell| programme.has_hall(cell) || is_numbered_hall(cell))
