@@ -13,7 +13,9 @@ use usher_import::schedule::chain::{Answers, ChainSchedule, HallFiles};
 use usher_import::schedule::next_opening::EarlierOpening;
 use usher_import::schedule::opening::{ImportContext, PlannedImport};
 use usher_import::schedule::requests::PlannedRequest;
-use usher_import::schedule::{ImportTarget, KnownFilm, OpeningContent};
+use usher_import::schedule::{
+    ImportTarget, KnownFilm, OpeningContent, ReplacedStandard, check_replaced_standards,
+};
 
 use super::venues::Venue;
 use super::{PublishArgs, PublishError, report};
@@ -41,6 +43,7 @@ pub(super) struct Publication {
     pub(super) preview: String,
     pub(super) notes: Vec<String>,
     pub(super) warnings: Vec<String>,
+    replaced_standards: Vec<ReplacedStandard>,
 }
 
 impl Publication {
@@ -98,6 +101,7 @@ impl Planner<'_> {
         let results: Vec<_> = stream::iter(plans).buffered(MAX_CONCURRENT_REQUESTS).collect().await;
 
         let mut publications = report::all_or_errors(labels.into_iter().zip(results))?;
+        check_replaced_standards(publications.iter().flat_map(|it| &it.replaced_standards))?;
         self.set_sale_period(&mut publications)?;
         Ok(publications)
     }
@@ -131,27 +135,29 @@ impl Planner<'_> {
         let status = target.published.as_ref().map(|(status, _)| status.clone());
         let id = target.id.clone();
 
-        let PlannedImport { import, warnings, mut notes, requests, .. } =
+        let PlannedImport { import, summary, warnings, mut notes, requests, replaced_standards } =
             self.import(target, is_first_week).await?;
-        let (change, preview) = match status {
-            Some(status) => {
-                notes.extend(self.ignored_flags(&status));
-                let is_unchanged = requests.is_empty();
-                (if is_unchanged { Change::None } else { Change::Import(requests) }, import.preview)
+        let totals = format!("{}\n", import.preview.lines().last().unwrap_or_default());
+        let (change, preview) = match &status {
+            Some(_) if requests.is_empty() => (Change::None, totals),
+            Some(_) => {
+                // This preview has the notes already.
+                notes.clear();
+                (Change::Import(requests), import.preview)
             }
             None => {
                 let mut draft =
                     json!({"title": self.title(week), "policy": self.policy(earlier.as_ref()).await?});
-                let totals = import.preview.lines().last().unwrap_or_default().to_owned();
-                let summary = String::new();
                 import.apply_to_draft(&mut draft)?;
                 fill_regions(&mut draft, None, self.listed);
 
                 let is_empty = draft["showings"].as_array().is_none_or(Vec::is_empty);
-                (if is_empty { Change::None } else { Change::New(draft) }, format!("{summary}{totals}\n"))
+                (if is_empty { Change::None } else { Change::New(draft) }, summary + &totals)
             }
         };
-        Ok(Publication { id, place, earlier, change, preview, notes, warnings })
+
+        notes.extend(status.and_then(|status| self.ignored_flags(&status)));
+        Ok(Publication { id, place, earlier, change, preview, notes, warnings, replaced_standards })
     }
 
     async fn import(&self, target: Target<'_>, is_first_week: bool) -> Result<PlannedImport, CommandError> {

@@ -3,21 +3,28 @@
 use std::collections::HashMap;
 use std::fmt::Write as _;
 
+use serde_json::Value;
+use usher_events::calendar::local_time;
 use usher_halls::short_list;
 
 use super::PublishError;
 use super::planning::{Change, Publication};
-use crate::schedule::CommandError;
+use crate::schedule::{CommandError, timestamp};
 
 /// One mistake in the price table can give every venue a slightly different error.
 const MAX_SHOWN_ERRORS: usize = 20;
+
+/// One mistake, such as a missing time zone, is reported at another line for each venue.
+fn without_line_numbers(text: &str) -> String {
+    text.split("line ").map(|part| part.trim_start_matches(|c: char| c.is_ascii_digit())).collect()
+}
 
 /// Returns each distinct text, in order, with the labels that have it.
 fn grouped<'a>(texts: impl IntoIterator<Item = (String, &'a str)>) -> Vec<(Vec<String>, &'a str)> {
     let mut indexes = HashMap::new();
     let mut groups = Vec::new();
     for (label, text) in texts {
-        let at = *indexes.entry(text).or_insert_with(|| {
+        let at = *indexes.entry(without_line_numbers(text)).or_insert_with(|| {
             groups.push((Vec::new(), text));
             groups.len() - 1
         });
@@ -74,13 +81,18 @@ pub(super) fn failures(failures: &[(String, String)]) -> String {
     text.trim_end().to_owned()
 }
 
+fn sale_period(draft: &Value) -> Option<String> {
+    let zone = draft["showings"][0]["time_zone"].as_str();
+    let local = |field| Some(local_time(timestamp(&draft[field])?, zone).strftime("%F %R"));
+    Some(format!("from {} to {} ({})", local("opens_at")?, local("closes_at")?, zone.unwrap_or("UTC")))
+}
+
 fn heading(publication: &Publication) -> String {
     let change = match (&publication.change, &publication.earlier) {
         (Change::New(draft), earlier) => format!(
-            "new, {}on sale from {} to {}",
+            "new, {}on sale {}",
             earlier.as_ref().map(|id| format!("after `{id}`, ")).unwrap_or_default(),
-            draft["opens_at"].as_str().unwrap_or_default(),
-            draft["closes_at"].as_str().unwrap_or_default(),
+            sale_period(draft).unwrap_or_default(),
         ),
         (Change::Import(_), _) => "changed".to_owned(),
         (Change::None, _) => "unchanged".to_owned(),

@@ -31,18 +31,20 @@ import {
 
 const VENUES = { seoul: "Seoul", busan: "Busan", jeju: "Jeju" };
 const DOCS = new URL("../../../docs/", import.meta.url);
-const [API, CREATE_KEYS, PUBLISH, FIRST_WEEK, LATER_WEEK, NATIONAL, LIST_OVERLAPS] = [
+const [FIRST_WEEK, LATER_WEEK, NATIONAL, , , CREATE_KEYS, LIST_OVERLAPS] = [
   ...readFileSync(new URL("run/chain.md", DOCS), "utf8").matchAll(/```sh\n(.*?)```/gs),
 ].map(([, commands]) => commands);
 
 const { service, browser } = await startBrowserAndService();
 const dir = tempDir();
 cpSync(new URL("samples", DOCS), dir, { recursive: true });
+cpSync(join(dir, "hall.csv"), join(dir, "halls/Hall 1.csv"));
+cpSync(join(dir, "prices.csv"), join(dir, "concert-prices.csv"));
 symlinkSync(resolve(BINARY), join(dir, "usher"));
 
 async function run(commands, key, variables) {
   const env = { PATH: `${dir}:${process.env.PATH}`, URL: service.base, USHER_AUTH__OPERATOR_KEY: key, ...variables };
-  return (await promisify(execFile)("sh", ["-ec", API + PUBLISH + commands], { cwd: dir, env })).stdout;
+  return (await promisify(execFile)("sh", ["-ec", commands], { cwd: dir, env })).stdout;
 }
 
 const inSeoulTime = (hours) => inHours(hours + 9).slice(0, 16);
@@ -54,18 +56,10 @@ function dateAndTimes(hours) {
 }
 
 /** Each showing lasts two hours, and is given as `[film, venue, hours from now]`. */
-async function publish(commands, key, opening, showings, lastWeek = "") {
-  const rows = showings.map(([film, venue, hours]) => [film, venue, "Hall 1", ...dateAndTimes(hours)]);
-  writeFileSync(join(dir, `${opening}.csv`), ["Film,Venue,Hall,Date,Start,End", ...rows].join("\n"));
-  await run(commands, key, {
-    OPENING: opening,
-    REGION: "Korea",
-    TITLE: opening,
-    OPENS_AT: inHours(0),
-    CLOSES_AT: inHours(400),
-    LAST_WEEK: lastWeek,
-  });
-  await pollOpening(service, opening, "/showings");
+async function publish(command, key, showings) {
+  const rows = showings.map(([film, venue, hours]) => [film, venue, "Korea", "Hall 1", ...dateAndTimes(hours)]);
+  writeFileSync(join(dir, command.match(/\w+\.csv/)[0]), ["Film,Venue,Region,Hall,Date,Start,End", ...rows].join("\n"));
+  await run(command.replace(/--opens-at \S+/, `--opens-at ${inHours(0)} --closes-at ${inHours(400)}`), key);
 }
 
 async function showingAt(opening, venue) {
@@ -96,16 +90,16 @@ for (const [venue, name] of Object.entries(VENUES)) {
   for (const it of created.map((line) => JSON.parse(line))) keys[it.name] = it.key;
 
   const manager = keys[`${venue}-operator`];
-  await publish(FIRST_WEEK, manager, `${venue}-w1`, [
+  await publish(FIRST_WEEK, manager, [
     ["Paper Moons", name, 5],
     ["Winter Train", name, 9],
   ]);
-  await publish(LATER_WEEK, manager, `${venue}-w2`, [["Paper Moons", name, 170]], `${venue}-w1`);
+  await publish(LATER_WEEK, manager, [["Paper Moons", name, 170]]);
 }
 
 // The concert is the next showing everywhere, and starts first in Seoul.
 const concert = Object.values(VENUES).map((name, at) => ["Northern Lights", name, 0.5 + at / 10]);
-await publish(NATIONAL, OPERATOR_KEY, "national-lights", concert);
+await publish(NATIONAL, OPERATOR_KEY, concert);
 const concertTickets = {};
 for (const venue of Object.keys(VENUES)) concertTickets[venue] = await sell("national-lights", venue, 0);
 
@@ -231,7 +225,7 @@ test("after a search has led to another venue's week, Hall returns to the device
 test("a film that is imported or moved onto the concert is refused, also with a key that does not cover the concert", async () => {
   const manager = await createApiKey(service, "jeju-weeks", "operator", ["jeju-"]);
   await assert.rejects(
-    publish(LATER_WEEK, manager, "jeju-extra", [["Extra", "Jeju", 1]], "jeju-w2"),
+    publish(LATER_WEEK.replace("w2", "w3"), manager, [["Extra", "Jeju", 1]]),
     /overlaps.*national-lights/,
   );
 
@@ -254,14 +248,22 @@ test("a film that is imported or moved onto the concert is refused, also with a 
   await closeContexts(context);
 });
 
-test("every tab is visible beside the choice of venue, from a tablet to a wide screen", async () => {
+test("every tab and the opening's whole title are visible beside the choice of venue, from a tablet to a wide screen", async () => {
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { screen: "find", venue: "Jeju" });
   await page.waitForSelector("#device-venue select");
+  const title = "Lumen Gangnam Station, week of 11 March";
+  await service.operate("PATCH", new URL(page.url()).searchParams.get("opening") ?? "", { title });
+  await waitForText(page, "#name", title);
 
   for (const width of [800, 1024, 1280, 1440, 1920]) {
     await page.setViewportSize({ width, height: 800 });
     assert.equal(await page.$eval("#screens", (tabs) => tabs.scrollWidth - tabs.clientWidth), 0, `${width} px`);
+    const isCut = await page.$eval(
+      "#name",
+      (it) => it.scrollWidth > it.clientWidth || it.scrollHeight > it.clientHeight,
+    );
+    assert.equal(isCut, false, `the title is cut at ${width} px`);
   }
   await closeContexts(context);
 });

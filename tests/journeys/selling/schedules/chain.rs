@@ -1,10 +1,11 @@
-//! Runs a chain with the shell functions of "Running a chain", and so always under `--strict`.
+//! Runs a chain with `usher schedule publish`, and one opening at a time with `usher schedule import --strict`.
 
 mod blocks;
 mod month;
 mod national;
 mod overlaps;
 mod prices;
+mod publishing;
 mod renames;
 mod repricing;
 
@@ -19,6 +20,19 @@ use super::Cinema;
 use crate::setup::readme::shell_blocks;
 
 const PAGE: &str = "docs/run/chain.md";
+/// `publish` imports a schedule into a draft and publishes that, and `amend` imports one into the published opening.
+const SCRIPT: &str = r#"
+publish() {
+  printf '{"title": "%s", "opens_at": "2036-03-01T00:00:00Z", "closes_at": "2036-06-01T00:00:00Z"}' "$OPENING" > "$OPENING.json"
+  usher schedule import "$OPENING.csv" --draft "$OPENING.json" --url "$URL" --time-zone Asia/Seoul --strict --apply "$@" &&
+    curl -fsS -X PUT "$URL/v1/openings/$OPENING" -H "Authorization: Bearer $USHER_AUTH__OPERATOR_KEY" \
+      -H "Content-Type: application/json" --data-binary "@$OPENING.json"
+}
+amend() {
+  usher schedule import "$@" --url "$URL" --opening "$OPENING" --strict --apply
+}"#;
+const FIRST_WEEK: &str = "publish --hall 'Hall 1=hall.csv' --prices prices.csv --new-standard --region Korea";
+const NATIONAL: &str = "publish --halls-from '*-w1' --prices prices.csv --new-standard";
 const NEXT_WEEK: &str = "publish --from jeju-w1";
 
 /// A line of a schedule. Days count from 1 April 2036.
@@ -81,7 +95,7 @@ impl Chain {
     /// Starts with `jeju-w1`, in which Hall 1 plays daily at 14,000 won.
     async fn with_first_week() -> Self {
         let chain = Self::start().await;
-        chain.publish("jeju-w1", &daily(1..=7), &documented("Every week", "--region")).await.unwrap();
+        chain.publish("jeju-w1", &daily(1..=7), FIRST_WEEK).await.unwrap();
         chain
     }
 
@@ -94,13 +108,7 @@ impl Chain {
     }
 
     fn run(&self, opening: &str, command: &str) -> Outcome {
-        let functions =
-            [("Keys", "send()"), ("Every week", "publish()"), ("Changing a published week", "amend()")];
-        let output = self.0.run(&format!(
-            "OPENING={opening} TITLE={opening} REGION=Korea OPENS_AT=2036-03-01T00:00:00Z CLOSES_AT=2036-06-01T00:00:00Z\n\
-             {}\n{{ {command}\n}} 2>&1 || echo stopped",
-            functions.map(|(section, name)| documented(section, name)).join("\n")
-        ));
+        let output = self.0.run(&format!("OPENING={opening}{SCRIPT}\n{{ {command}\n}} 2>&1 || echo stopped"));
         if output.ends_with("stopped\n") { Err(output) } else { Ok(output) }
     }
 

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::{Chain, NEXT_WEEK, documented, evening, film};
+use super::{Chain, NATIONAL, NEXT_WEEK, evening, film};
 use crate::support::machine;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -15,7 +15,7 @@ async fn a_broken_seat_stays_blocked_in_later_weeks_and_a_national_onsale_until_
     chain.amend("jeju-w1", &[film(8)], "").unwrap();
     chain.publish("jeju-w2", &[film(9)], NEXT_WEEK).await.unwrap();
     chain.publish("jeju-w3", &[film(16)], "publish --from jeju-w2").await.unwrap();
-    let national = documented("National onsales", "--halls-from").replace("*-w1", "*-w3");
+    let national = NATIONAL.replace("*-w1", "*-w3");
     chain.publish("national", &[evening(16)], &national).await.unwrap();
     for (opening, row) in
         [("jeju-w1", film(8)), ("jeju-w2", film(9)), ("jeju-w3", film(16)), ("national", evening(16))]

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Chain, NEXT_WEEK, Row, documented, evening, film, schedule};
+use super::{Chain, NATIONAL, NEXT_WEEK, Row, evening, film, schedule};
 use crate::support::machine;
 
 const CONCERT_TABLE: &str = "Category,Price (KRW)\nStandard,33000\n";
@@ -35,7 +35,7 @@ async fn a_national_onsale_gets_the_venues_halls_and_broken_seats_but_not_their_
     let error = chain.publish("national", &[evening(6)], without_prices).await.unwrap_err();
     assert!(error.contains("`Hall 1` has seats without a price: Standard"), "{error}");
 
-    chain.publish("national", &[evening(6)], &documented("National onsales", "--halls-from")).await.unwrap();
+    chain.publish("national", &[evening(6)], NATIONAL).await.unwrap();
     let (_, concert) = chain.showing("national", evening(6)).await;
     assert_eq!(chain.blocked("national", evening(6)).await, ["A2"]);
     assert_eq!(chain.price("national", evening(6)).await, 33_000);

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::{Chain, NEXT_WEEK, Row, daily, documented, evening, film, table};
+use super::{Chain, NATIONAL, NEXT_WEEK, Row, daily, evening, film, table};
 use crate::support::machine;
 
 fn renamed(row: Row) -> Row {
@@ -27,11 +27,10 @@ async fn the_new_names_mean_the_same_hall_in_every_command() {
 
     let new_layout =
         format!("{NEXT_WEEK} --hall 'Jeju Harbour/Dolby=hall.csv' --prices prices.csv --bands-only");
-    let national = documented("National onsales", "--halls-from");
     for (opening, row, command) in [
         ("jeju-w2", film(9), NEXT_WEEK),
         ("jeju-w3", film(16), &new_layout),
-        ("national", evening(6), &national),
+        ("national", evening(6), NATIONAL),
     ] {
         let output = chain.publish(opening, &[renamed(row)], command).await.unwrap();
         assert!(output.contains("Jeju Harbour · Dolby, A2: broken"), "{output}");
@@ -45,8 +44,7 @@ async fn the_new_names_mean_the_same_hall_in_every_command() {
     assert_eq!(chain.price("concert", evening(7)).await, 14_000);
 
     chain.write("prices.csv", &table(15_000));
-    let rise =
-        documented("Changing a published week", "schedule reprice").replace("Hall 1", "Jeju Harbour/Dolby");
-    chain.run("jeju-w1", &rise).unwrap();
+    let rise = "usher schedule reprice --url $URL --opening jeju-w1 --hall 'Jeju Harbour/Dolby' --prices prices.csv --apply";
+    chain.run("jeju-w1", rise).unwrap();
     assert_eq!(chain.price("jeju-w1", film(8)).await, 15_000);
 }
