@@ -192,7 +192,8 @@ impl SaleState {
 
     /// A new showing without prices gets its hall's standard for its day.
     pub(super) fn require_standard_prices(&self, check: &mut EventCheck<'_>, showing: &Showing) {
-        if self.facts.prices.is_empty() || !showing.prices.is_empty() {
+        let has_other_basis = showing.price_basis.as_ref().is_some_and(|it| *it != PriceBasis::Standard);
+        if self.facts.prices.is_empty() || !showing.prices.is_empty() || has_other_basis {
             return;
         }
         let Some(hall) = self.seats.halls.get(&showing.plan) else { return };

@@ -77,7 +77,9 @@ fn must_be_added_again(before: &Showing, after: &Showing) -> bool {
 
 /// A change can replace a price basis or an import mark. It can remove only the basis, together with the prices.
 fn keeps_basis_and_mark(before: &Showing, after: &Showing) -> bool {
-    let loses_prices = after.prices.is_empty() && !before.prices.is_empty();
+    // The prices of single seats have no bearing on the basis.
+    let had_prices = !before.prices.category_prices.is_empty() || !before.prices.ticket_types.is_empty();
+    let loses_prices = had_prices && after.prices.is_empty();
 
     (after.price_basis.is_some() || before.price_basis.is_none() || loses_prices)
         && (after.import_mark.is_some() || before.import_mark.is_none())
