@@ -205,6 +205,7 @@ impl SaleState {
             && self.bookings.next_cancellation().is_none()
             && self.tickets.window_places.is_empty()
             && self.next_unblock().is_none()
+            && self.service.due_event().is_none()
     }
 
     /// Applies a writer takeover's grace period by postponing every deadline that is before `floor` to
