@@ -69,7 +69,7 @@ pub(crate) struct Row {
 }
 
 impl Row {
-    fn new(line: usize, written: csv::StringRecord, format: Arc<RowFormat>) -> Self {
+    pub(crate) fn new(line: usize, written: csv::StringRecord, format: Arc<RowFormat>) -> Self {
         if written.iter().all(|cell| values::plain(cell) == cell) {
             return Self { line, cells: written, written: None, format };
         }
