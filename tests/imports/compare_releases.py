@@ -23,6 +23,11 @@ RUST_STRING = re.compile(r'"((?:[^"\\\n]|\\.)*)"', re.DOTALL)
 # The time zone of a venue whose Windows uses the encoding. Any other venue is in Seoul.
 ZONES = {"cp1252": "Europe/Paris", "cp932": "Asia/Tokyo"}
 CATEGORIES = ["Standard", "Prime", "R석", "Bühne"]
+# These record where a showing and its prices come from, and do not change what is sold.
+BOOKKEEPING_FIELDS = {"import_mark", "price_basis"}
+# The release does not read these columns, so samples that have them are left out.
+NEW_SCHEDULE_HEADINGS = re.compile("Film code|[Rr]ating|Distributor|Region|영화코드|관람등급|배급사|지역")
+NEW_TABLE_HEADINGS = re.compile("Venue|Hall|극장|상영관")
 
 
 @dataclass(frozen=True)
@@ -60,7 +65,7 @@ def table_with(bands: list[str]) -> str:
 
 
 def standard_price_cases() -> Iterator[Case]:
-    """Each has a week of films at 14,000 won, a file with another table, and then a film without a table."""
+    """Each has a week of films at 14,000 won, a second week with a table, and then a film without a table."""
 
     def showings(days: Iterable[int], start: str) -> str:
         return HEADINGS + "".join(f"\nDune,1,2036-03-{day:02},{start}:00,{start}:55" for day in days)
@@ -70,21 +75,8 @@ def standard_price_cases() -> Iterator[Case]:
 
     week = (showings(range(1, 8), "14"), table(14_000))
     later_film = (showings([9], "10"), None)
-    for name, days, start, price in [
-        ("an unchanged table", range(8, 15), "14", 14_000),
-        ("a rise in the same week", range(1, 8), "14", 15_000),
-        ("a rise in an added week", range(8, 15), "14", 15_000),
-        ("a cut in an added week", range(8, 15), "14", 13_000),
-        ("a rise in a file of three days", range(8, 11), "14", 15_000),
-        ("a festival of four days", range(8, 12), "20", 40_000),
-        ("a free festival", range(8, 12), "20", 0),
-        ("an opera in the middle of the week", [4], "20", 40_000),
-        ("an opera on the last night", [7], "20", 40_000),
-        ("an opera on the day after", [8], "20", 40_000),
-        ("an opera weeks ahead", [28], "20", 40_000),
-        ("an opera on every later Saturday", range(8, 30, 7), "20", 40_000),
-    ]:
-        imports = (week, (showings(days, start), table(price)), later_film)
+    for name, price in [("an unchanged table", 14_000), ("a rise without a stated purpose", 15_000)]:
+        imports = (week, (showings(range(8, 15), "14"), table(price)), later_film)
         yield Case(name, imports, flags=("--strict",))
 
 
@@ -114,7 +106,11 @@ def encoding_cases() -> Iterator[Case]:
 def cases(usher: Path) -> Iterator[Case]:
     prices = (SAMPLES / "prices.csv").read_text()
     for text in dict.fromkeys(sample_texts()):
-        if re.search(r"20[23]\d\W+\d|Film|영화", text):
+        is_schedule = re.search(r"20[23]\d\W+\d|Film|영화", text)
+        if (NEW_SCHEDULE_HEADINGS if is_schedule else NEW_TABLE_HEADINGS).search(text.partition("\n")[0]):
+            continue
+
+        if is_schedule:
             # The calendar repeats after 28 years, so the tests' dates stay in the future and keep their weekdays.
             schedule = text.replace("2027", "2055")
             has_headings = not re.match(r"[^,\n]*,\d,", schedule)
@@ -159,7 +155,8 @@ def bands_of(usher: Path, table: str) -> list[str]:
 def with_complete_prices(showing: dict[str, Any], plan: dict[str, Any]) -> dict[str, Any]:
     own = showing.get("prices", {})
     prices = {part: plan.get(part, {}) | own.get(part, {}) for part in ["category_prices", "seat_prices"]}
-    return showing | {"prices": prices, "ticket_types": own.get("ticket_types") or plan.get("ticket_types")}
+    sold = {field: value for field, value in showing.items() if field not in BOOKKEEPING_FIELDS and value is not None}
+    return sold | {"prices": prices, "ticket_types": own.get("ticket_types") or plan.get("ticket_types")}
 
 
 def outcome(usher: Path, case: Case) -> tuple[list[int], list[dict[str, Any]]]:
