@@ -19,7 +19,7 @@ import { money, number, formatTotals } from "../localization/localization.js";
 import { copySheet, sharePrices, sheetOf } from "../prices/price-sheets.js";
 import { allAmounts } from "../prices/price-texts.js";
 import { formatDay } from "../schedule/programme-days.js";
-import { pendingTableFeedback, readPriceTable } from "../prices/price-table.js";
+import { pendingTableFeedback } from "../prices/price-table.js";
 import { ticketTypesError, typesEditor } from "../prices/ticket-types.js";
 import { messages } from "./messages/new-opening.messages.js";
 import { units } from "../localization/messages/units.messages.js";
@@ -38,21 +38,12 @@ const hallsWithSeats = ({ halls }) => halls.filter(({ plan, faults }) => plan &&
 
 /** Imports a price table. If the table has any error, none of it is applied.
  * @param {StepContext} context @param {DraftHall[]} halls @param {import("./draft.js").Upload} upload */
-async function importPriceTable({ draft, shell, again: rerender }, halls, upload) {
-  const [sheet, categories] = [sheetOf(halls[0]), categoriesOf(hallsWithSeats(draft))];
-  const { pending, ignored, ...priceTable } = await readPriceTable(
-    shell.desk,
-    upload,
-    sheet,
-    halls[0].plan?.seating,
-    categories,
-    draft.zone,
-  );
-  sheet.table = pending;
-  sheet.ignoredPrices = sheet.table ? [] : ignored.lines;
-  sheet.ignoredPriceColumns = sheet.table ? [] : ignored.columns;
-  if (!sheet.table) await applyPriceTable(draft, halls, priceTable, upload.name);
-  rerender();
+async function importPriceTable(context, halls, upload) {
+  const { pending, ignored } = await applyPriceTable(context, halls, upload);
+  // The table may have given the halls separate sheets.
+  for (const sheet of new Set(halls.map(sheetOf)))
+    Object.assign(sheet, { table: pending, ignoredPrices: ignored?.lines, ignoredPriceColumns: ignored?.columns });
+  context.again();
 }
 
 /** @param {StepContext} context @param {DraftHall[]} halls */

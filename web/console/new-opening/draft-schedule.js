@@ -3,11 +3,12 @@
 
 import { draftId, editableTitles } from "./draft.js";
 import { blocksOf, canShare, laterPricesOf, setVenue } from "./draft-facts.js";
-import { hallName, showingTimes } from "./draft-names.js";
+import { hallName, showingFilms, showingTimes } from "./draft-names.js";
 import { pricesOrigin, programmeHalls } from "./hall-prices.js";
 import { groupBy } from "../widgets/group-by.js";
 import { lazyDetails } from "../widgets/long-lists.js";
 import { findBand, sheetOf } from "../prices/price-sheets.js";
+import { filmDetails } from "../schedule/known-films.js";
 import { extensionButton } from "../schedule/sale-end.js";
 import { hasSameAmounts } from "../prices/price-texts.js";
 import { saleSummary } from "../schedule/sale-summary.js";
@@ -29,18 +30,17 @@ import { units } from "../localization/messages/units.messages.js";
 export function scheduledShowings(draft) {
   const { halls, showings, zone: draftZone } = draft;
   const timesOf = showingTimes(draft);
+  const filmOf = showingFilms(draft);
   const hallsById = new Map(halls.map((hall) => [hall.id, hall]));
   return showings.flatMap((showing, index) => {
-    const { hall: plan, titles, band = "" } = showing;
+    const { hall: plan, band = "" } = showing;
     const hall = hallsById.get(plan);
     const zone = hall?.zone ?? draftZone;
     const { start, end } = timesOf(showing);
     if (!hall || Number.isNaN(start)) return [];
-    const [en, ko] = [titles.en.trim(), titles.ko.trim()];
     return {
       showing: String(index),
-      title: en || ko || hallName(hall),
-      ...(en && ko && { titles: { ko } }),
+      ...filmOf(showing, hallName(hall)),
       starts_at: new Date(start).toISOString(),
       ends_at: end > start ? new Date(end).toISOString() : undefined,
       time_zone: zone,
@@ -50,6 +50,7 @@ export function scheduledShowings(draft) {
       ...hall.shown,
       shares_hall: hall.sharesHall && canShare(hall),
       band: band && (findBand(sheetOf(hall), band)?.name ?? band),
+      import_mark: showing.importMark,
     };
   });
 }
@@ -87,13 +88,16 @@ export function draftSummary(draft) {
 }
 
 /** @param {ScheduledShowing} showing @param {string} zone @returns {DraftShowing} */
-function draftShowing({ plan, title, titles, starts_at: start, ends_at: end, band }, zone) {
+function draftShowing(showing, zone) {
+  const { plan, title, titles, starts_at: start, ends_at: end, band, import_mark: importMark } = showing;
   return {
     hall: plan,
     titles: editableTitles({ title, titles }),
     starts: toLocalTime(Date.parse(start), zone),
     ends: end ? toLocalTime(Date.parse(end), zone) : { local: "" },
     band,
+    film: { title, titles, ...filmDetails(showing) },
+    importMark,
   };
 }
 
@@ -155,6 +159,10 @@ function draftTarget({ draft, shell, changed, again: rerender }) {
       );
       for (const hall of draft.halls.filter(({ shown }) => !shown?.venue_name))
         setVenue(shell, hall, hall.venue?.trim() || (venueByHall.get(hall.id) ?? undefined));
+      const regionByHall = new Map(
+        saved.flatMap(({ showing }) => (showing.region ? [[showing.plan, showing.region]] : [])),
+      );
+      for (const hall of draft.halls) hall.region = hall.region?.trim() || regionByHall.get(hall.id);
       const existing = (/** @type {ScheduledShowing} */ { showing }) => described[Number(showing)];
       const removed = new Set(lines.flatMap(({ change, showing }) => (change === "removed" ? existing(showing) : [])));
       // A new hall comes with an empty showing, which the schedule replaces.
@@ -163,10 +171,13 @@ function draftTarget({ draft, shell, changed, again: rerender }) {
       draft.showings = draft.showings.filter((showing) => !removed.has(showing) && !isPlaceholder(showing));
       for (const { change, showing, original } of saved) {
         const values = draftShowing(showing, showing.time_zone ?? draft.zone);
-        if (original) values.titles = { ...existing(original).titles };
+        if (original)
+          Object.assign(values, { titles: { ...existing(original).titles }, film: existing(original).film });
         if (change === "new") draft.showings.push(values);
         else Object.assign(existing(showing), values);
       }
+      for (const { change, showing } of lines)
+        if (change === "unchanged" || change === "edited") existing(showing).importMark = showing.import_mark;
       shell.tell(messages.saved(units.showings(saved.length + removed.size)));
       rerender();
       return true;

@@ -5,7 +5,17 @@ import { amountTexts, parsePrice } from "../prices/amounts.js";
 import { beaconAfter } from "../rules/beacon.js";
 import { isForMembers, overlapText } from "./draft-checks.js";
 import { canShare, hallFacts, withFacts } from "./draft-facts.js";
-import { displayTitle, hallName, placeOf, showingLabel, showingTimes, showingZones } from "./draft-names.js";
+import {
+  displayTitle,
+  editableTitles,
+  hallName,
+  placeOf,
+  showingFilms,
+  showingLabel,
+  showingTimes,
+  showingZones,
+  titleProperties,
+} from "./draft-names.js";
 import { needsAnswer } from "../plans/file-errors.js";
 import { groupBy } from "../widgets/group-by.js";
 import { buildPlan } from "../plans/hall-layout.js";
@@ -21,7 +31,7 @@ import { isOverlap } from "../schedule/occupancy.js";
 import { messages } from "./messages/new-opening.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
-export { detailsOf, displayTitle, hallName, seatsOf };
+export { detailsOf, displayTitle, editableTitles, hallName, seatsOf };
 
 /**
  * @typedef {import("../localization/localization.js").Price} Price
@@ -65,7 +75,15 @@ export { detailsOf, displayTitle, hallName, seatsOf };
  * @property {{isOpen?: boolean}} [pricing] Whether its prices are expanded
  * @property {{isOpen?: boolean}} [sharing] Whether the list of halls with its prices is expanded
  *
- * @typedef {{hall: string, titles: Titles, starts: LocalTime, ends: LocalTime, externalId?: string, band?: string}} DraftShowing
+ * @typedef {object} DraftShowing
+ * @property {string} hall
+ * @property {Titles} titles
+ * @property {LocalTime} starts
+ * @property {LocalTime} ends
+ * @property {string} [externalId]
+ * @property {string} [band]
+ * @property {import("../schedule/known-films.js").Film} [film] As it was imported; see `showingFilms`
+ * @property {string} [importMark]
  *
  * @typedef {object} Draft
  * @property {string} key
@@ -174,12 +192,6 @@ export function uniqueId(preferred, takenIds) {
   let id = preferred;
   for (let count = 2; takenIds.includes(id); count++) id = `${preferred}-${count}`;
   return id;
-}
-
-/** @param {{title: string, titles?: Record<string, string>}} item @returns {Titles} */
-export function editableTitles({ title, titles }) {
-  const isKorean = !titles?.ko && /\p{Script=Hangul}/u.test(title);
-  return isKorean ? { en: titles?.en ?? "", ko: title } : { en: title, ko: titles?.ko ?? "" };
 }
 
 /** @param {Draft} draft */
@@ -306,16 +318,20 @@ export function warnings({ halls, showings, policy, phases, isRoomOnly }, hasSho
   ].filter((text) => text !== false);
 }
 
+/** One-off prices are a band only in the draft, so that a later change of a regular band leaves them alone.
+ * @param {Band | undefined} band @returns {import("../prices/fares.js").PriceBasis} */
+function priceBasis(band) {
+  if (!band) return "standard";
+  return band.isOneOff ? "own" : { band: band.name };
+}
+
 /** The body of the request that schedules a valid draft. @param {Draft} draft */
 export function requestBody(draft) {
   const { titles, poster, zone, opens, drains, closes, halls, showings } = draft;
   const isoTime = (/** @type {LocalTime} */ time, inZone = zone) => new Date(toTimestamp(time, inZone)).toISOString();
-  const titleProperties = (/** @type {Titles} */ { en, ko }, fallback = "") => ({
-    title: en.trim() || ko.trim() || fallback,
-    ...(en.trim() && ko.trim() && { titles: { ko: ko.trim() } }),
-  });
   const [hallsById, bands] = [groupBy(halls, ({ id }) => id), bandPrices(draft)];
   const timesOf = showingTimes(draft);
+  const filmOf = showingFilms(draft);
   /** @type {Map<string, number>} */
   const idCounts = new Map();
   const ids = showings.map(({ hall, starts }) => {
@@ -342,13 +358,15 @@ export function requestBody(draft) {
       return {
         showing: ids[i],
         plan: showing.hall,
-        ...titleProperties(showing.titles, hallName(hall)),
+        ...filmOf(showing, hallName(hall)),
         starts_at: isoTime(showing.starts, hall.zone),
         time_zone: hall.zone ?? zone,
         ends_at: end ? new Date(end).toISOString() : undefined,
         venue: hall.venue?.trim() || undefined,
         region: hall.region?.trim() || undefined,
         prices: band && bands[hall.id][band.name],
+        price_basis: priceBasis(band),
+        import_mark: showing.importMark,
         shares_hall: (hall.sharesHall && canShare(hall)) || undefined,
         external_id: showing.externalId?.trim() || undefined,
       };

@@ -35,7 +35,6 @@ export async function earlierHalls(shell, opening) {
   });
   /** @type {(place: import("../schedule/stated-halls.js").Place) => any} */
   const checkOf = hallFinder(check.halls);
-  const bands = published.bands();
 
   const halls = [];
   for (const stated of listed) {
@@ -49,7 +48,7 @@ export async function earlierHalls(shell, opening) {
       isCurrent,
       isShared: hasSharedBlocks(showings, stated),
       priceDoubt,
-      bands: Object.entries(bands[stated.plan]).filter(([name]) => !outdated.includes(name)),
+      bands: Object.entries(published.bandsOf(stated)).filter(([name]) => !outdated.includes(name)),
     });
   }
   return halls;

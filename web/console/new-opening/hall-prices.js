@@ -23,13 +23,15 @@ export function seatsOf(hall, band) {
   const zones = /** @type {{rows: {seats: {seat_guid: string, category?: string}[]}[]}[]} */ (
     plan && faults.length === 0 ? plan.seating.zones : []
   );
+  // An event's table is complete, so the hall's prices of single seats must not undercut it.
+  const seatAmount = (/** @type {string} */ id) => (band?.isOneOff ? undefined : seatAmounts.get(id));
   return zones
     .flatMap(({ rows }) => rows)
     .flatMap(({ seats }) => seats)
     .map(({ seat_guid: id, category = "" }) => ({
       id,
       category,
-      amount: (band?.seatAmounts?.get(id) ?? seatAmounts.get(id) ?? amounts.get(category) ?? "").trim(),
+      amount: (band?.seatAmounts?.get(id) ?? seatAmount(id) ?? amounts.get(category) ?? "").trim(),
     }));
 }
 
@@ -57,8 +59,8 @@ export const pricesOrigin = ({ origin }) => (origin?.withoutPrices ? undefined :
 export const bandPrices = ({ halls }) =>
   Object.fromEntries(
     halls.map((hall) => {
-      const [sheet, standard, categories] = [sheetOf(hall), pricesOf(hall), bandCategories(hall)];
-      const complete = (sheet.bands ?? []).filter((band) => !bandError(sheet, band, categories));
+      const [sheet, standard] = [sheetOf(hall), pricesOf(hall)];
+      const complete = (sheet.bands ?? []).filter((band) => !bandError(sheet, band, bandCategories(hall, band)));
       return [
         hall.id,
         Object.fromEntries(complete.map((band) => [band.name, overridesOf(pricesOf(hall, band), standard)])),
@@ -90,9 +92,12 @@ export function programmeHalls(halls) {
   }));
 }
 
-/** The categories that a band must price: those with a seat that has no price of its own. @param {DraftHall} hall */
-const bandCategories = (hall) => [
-  ...new Set(seatsOf(hall).flatMap(({ id, category }) => (hall.seatAmounts.has(id) ? [] : category))),
+/** The categories that a band must price: those with a seat that has no price of its own.
+ * @param {DraftHall} hall @param {Band} band */
+const bandCategories = (hall, band) => [
+  ...new Set(
+    seatsOf(hall).flatMap(({ id, category }) => ((band.isOneOff ? band : hall).seatAmounts?.has(id) ? [] : category)),
+  ),
 ];
 
 /** Validates a hall's prices: either every seat has one, in each band that its showings use, or none does.
@@ -109,10 +114,9 @@ function priceError(hall, showings) {
   if (amounts.length === 0 || (!amounts.some(Boolean) && sheet.types.length + bands.length === 0)) return false;
   if (!sheet.currency) return messages.currencyMissing(name);
   if (!amounts.every((text) => parsePrice(text, sheet.currency))) return messages.priceMissing(name);
-  const categories = bands.length > 0 ? bandCategories(hall) : [];
   const bandErrors = bands.map((bandName) => {
     const band = findBand(sheet, bandName);
-    return band ? bandError(sheet, band, categories) : priceMessages.bandPriceMissing(bandName);
+    return band ? bandError(sheet, band, bandCategories(hall, band)) : priceMessages.bandPriceMissing(bandName);
   });
   return ticketTypesError(sheet.types, sheet.currency) || (bandErrors.find(Boolean) ?? false);
 }

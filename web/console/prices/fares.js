@@ -11,6 +11,7 @@ import { ticketTypeTitle } from "../../shared/ticket-type-title.js";
  * @typedef {import("../../seats/fares.js").PriceList} Prices
  * @typedef {Required<Prices> & {categories: Map<string, string>}} PriceList
  *   `categories` maps each seat id to its category.
+ * @typedef {"standard" | "own" | {band: string}} PriceBasis Why a showing has its prices
  * @typedef {{type: string | null, price: Price | null}} Fare
  */
 

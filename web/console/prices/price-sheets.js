@@ -19,6 +19,7 @@ import { messages } from "./messages/prices.messages.js";
  * @property {EditableTicketType[]} [types] Set if a price table gave the band types that the sheet does not have
  * @property {Map<string, string>} [seatAmounts]
  * @property {boolean} [isOneOff] Set if the band came with one-off prices, which later imports must not reuse
+ * @property {boolean} [isRemembered] Set if it comes from this browser's storage, and staff have not confirmed it since
  *
  * @typedef {object} PriceSheet
  * @property {string} currency

@@ -1,5 +1,5 @@
 // @ts-check
-// Reads one price table for several halls.
+// Reads a price table for halls that have the same prices.
 
 import { base64 } from "../widgets/draft-fields.js";
 import { fileErrorList, priceTemplateHint } from "../plans/file-errors.js";
@@ -12,6 +12,17 @@ import { ticketTypesError } from "./ticket-types.js";
  * @typedef {import("./fares.js").Prices} Prices
  * @typedef {import("../plans/file-errors.js").Upload & {faults: import("../plans/file-errors.js").FileError[], encoding?: import("../plans/table-encoding.js").LegacyEncoding}} PendingTable
  *   A table that has errors, or whose names staff have yet to confirm
+ * @typedef {{venue?: string, hall?: string}} PriceGroup The rows with one Venue and Hall. The general rows have neither
+ * @typedef {{for_venue: string[], for_hall: string[]}} HallNames
+ *
+ * @typedef {object} PriceTable
+ * @property {PendingTable} [pending]
+ * @property {Prices} standard
+ * @property {Prices} inherited The part of `standard` that the table omits
+ * @property {Record<string, Prices>} bands
+ * @property {{lines: number[], columns: string[]}} ignored
+ * @property {PriceGroup[]} [groups] Set if the table has a Venue or Hall column
+ * @property {PriceGroup} [group] The one that these prices are from
  */
 
 /** The amounts of `standard` that none of the table's standard lines states.
@@ -49,9 +60,10 @@ function omittedPrices({ category_prices: prices, ticket_types: types = [] }, li
  * @param {any} seating One of the halls, whose seats the table may name
  * @param {string[]} otherCategories The categories of all halls, which the table may also name
  * @param {string | undefined} zone The venue's time zone
- * @returns {Promise<{pending?: PendingTable, standard: Prices, inherited: Prices, bands: Record<string, Prices>, ignored: {lines: number[], columns: string[]}}>}
+ * @param {HallNames} names Those of the hall whose rows are read
+ * @returns {Promise<PriceTable>}
  */
-export async function readPriceTable(api, upload, sheet, seating, otherCategories, zone) {
+export async function readPriceTable(api, upload, sheet, seating, otherCategories, zone, names) {
   /** @type {string[]} */
   const own = (seating.categories ?? []).map((/** @type {{name: string}} */ { name }) => name);
   const added = [...new Set(otherCategories)].filter((name) => name && !own.includes(name));
@@ -65,6 +77,7 @@ export async function readPriceTable(api, upload, sheet, seating, otherCategorie
     plan: await base64(new Blob([JSON.stringify(widened)])),
     prices: upload.bytes,
     currency: sheet.currency || undefined,
+    ...names,
     ...upload.answers,
   };
   const check = await checkPlanFiles(api, request, zone);
@@ -78,8 +91,14 @@ export async function readPriceTable(api, upload, sheet, seating, otherCategorie
     inherited: omittedPrices(standard, check.prices, bands),
     bands,
     ignored: { lines: check.ignored_lines, columns: check.ignored_columns },
+    groups: check.price_groups,
+    group: check.price_group,
   };
 }
+
+/** An event's table is complete, so it is read against this sheet, from which it can inherit nothing.
+ * @param {string} currency @returns {import("./price-sheets.js").PriceSheet} */
+export const emptySheet = (currency) => ({ currency, amounts: new Map(), types: [] });
 
 /** @param {PendingTable} table
  * @param {(upload: import("../plans/file-errors.js").Upload) => unknown} importAgain */

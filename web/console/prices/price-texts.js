@@ -44,3 +44,11 @@ export function changedAmounts(before, after, missing = "–") {
 
 /** @param {Prices} one @param {Prices} other */
 export const hasSameAmounts = (one, other) => changedAmounts(one, other).length === 0;
+
+/** Like `hasSameAmounts`, for a hall and a table. A table whose bands have ticket types must name a type for its
+ * standard prices too. @param {Prices} hall @param {Prices} table */
+export const isSameStandard = (hall, table) =>
+  hasSameAmounts(
+    hall,
+    !hall.ticket_types?.length && table.ticket_types?.length === 1 ? { ...table, ticket_types: [] } : table,
+  );

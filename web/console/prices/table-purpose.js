@@ -22,7 +22,7 @@ export const PURPOSES = ["new_standard", "one_off_prices", "bands_only"];
 
 /** Groups the halls that have the same amounts, and omits those without any.
  * @param {TableDifference[]} differences @param {(difference: TableDifference) => string[]} amountsOf */
-const byAmounts = (differences, amountsOf) =>
+export const amountsByHalls = (differences, amountsOf) =>
   [...groupBy(differences, (difference) => shortList(amountsOf(difference)))].flatMap(([amounts, halls]) =>
     amounts ? { amounts, places: shortList(halls.map(({ place }) => place)) } : [],
   );
@@ -30,8 +30,9 @@ const byAmounts = (differences, amountsOf) =>
 /** @param {TableDifference[]} differences
  * @param {{chosen?: Purpose, choose: (purpose: Purpose) => unknown, hints: Record<Purpose, string>}} options */
 export function purposeQuestion(differences, { chosen, choose, hints }) {
-  const changed = byAmounts(differences, ({ before, after }) => changedAmounts(before, after));
-  const inherited = chosen === "bands_only" ? [] : byAmounts(differences, (it) => allAmounts(it.inherited ?? {}));
+  const changed = amountsByHalls(differences, ({ before, after }) => changedAmounts(before, after));
+  const inherited =
+    chosen && chosen !== "new_standard" ? [] : amountsByHalls(differences, (it) => allAmounts(it.inherited ?? {}));
   const choice = (/** @type {Purpose} */ value) =>
     html(
       "label",

@@ -2,12 +2,14 @@
 // The form that adds a showing at a venue. It offers the venue's films, halls and openings, and asks for no ids.
 
 import { openingName } from "./day-chart.js";
-import { hallName, timestampOn, zoneOf } from "./day-layout.js";
-import { addShowing, categoriesOf, chooseHall, pricesLike, suggestedPrice } from "./new-showing.js";
+import { timestampOn, zoneOf } from "./day-layout.js";
+import { choiceNamed, filmChoices, modelInTimetable } from "./film-choices.js";
+import { addShowing, chooseHall } from "./new-showing.js";
 import { hasSpecialPrices, readVenueHalls, shownName } from "./hall-uses.js";
-import { amountText, invalidAmountMessage, parsePrice } from "../prices/amounts.js";
-import { currencyOf, withOverrides } from "../prices/fares.js";
+import { ShowingPriceFields, differsFromStandard } from "./showing-prices.js";
+import { withOverrides } from "../prices/fares.js";
 import { allAmounts } from "../prices/price-texts.js";
+import { filmDetails, readKnownFilms } from "../schedule/known-films.js";
 import { runningTimeMs } from "../schedule/occupancy.js";
 import { addDays } from "../schedule/programme-days.js";
 import { blockText } from "../schedule/stated-halls.js";
@@ -17,9 +19,9 @@ import { resolveVenue } from "../showings/place-names.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import { selectInput } from "../widgets/draft-fields.js";
 import { readInput, venueFields } from "../widgets/edits.js";
-import { groupBy } from "../widgets/group-by.js";
+import { shortList } from "../widgets/long-lists.js";
 import { button, field, form, html, redraw } from "../widgets/markup.js";
-import { formatDateTime, formatTime, localizedTitle } from "../localization/localization.js";
+import { formatDateTime, formatTime } from "../localization/localization.js";
 import { messages } from "./messages/venue-day.messages.js";
 import { messages as showingMessages } from "../showings/messages/showings.messages.js";
 import { messages as widgetMessages } from "../widgets/messages/widgets.messages.js";
@@ -28,7 +30,7 @@ import { messages as widgetMessages } from "../widgets/messages/widgets.messages
  * @import { ChosenHall } from "./new-showing.js"
  * @import { VenueDay } from "./venue-day.js"
  * @import { VenueHall } from "./hall-uses.js"
- * @import { PriceList } from "../prices/fares.js"
+ * @import { PriceModel } from "./film-choices.js"
  * @import { Shell } from "../shell/shell.js"
  * @import { VenueShowing } from "../shell/venue-showings.js"
  * @typedef {Record<string, string>} FormValues By control name
@@ -57,7 +59,13 @@ const acceptsPastStart = (start, zone) =>
   });
 
 class AddShowingForm {
-  #title = html("input", { name: "title", required: true, maxlength: 200, autocomplete: "off" });
+  #title = html("input", {
+    name: "title",
+    required: true,
+    maxlength: 200,
+    autocomplete: "off",
+    onchange: () => this.#changeFilm(),
+  });
   #titleField = field(messages.title, this.#title);
   #day = html("input", { name: "date", type: "date", required: true, min: "2000-01-01", max: "9999-12-31" });
   #start = html("input", { name: "start", type: "time", required: true, oninput: () => this.#suggestEnd() });
@@ -67,41 +75,51 @@ class AddShowingForm {
   #filmOfEnd = OTHER_FILM;
   #sharesHall = html("input", { type: "checkbox", name: "shares_hall" });
   #sharingField = html("label", { class: "tick" }, this.#sharesHall, showingMessages.sharesHall);
-  #priceMenu = selectInput("prices", [], "", () => this.#showPrices());
-  #amountArea = html("div", { class: "amounts" });
-  #priceText = html("p", { class: "soft price-text" });
+  #prices = new ShowingPriceFields();
+  #otherSale = html("div", { class: "other-sale", role: "status" });
   #blockArea = html("div", { class: "kept-blocks" });
-  /** Null while it is being read.
-   * @type {{hall: ChosenHall, modelPrices: PriceList | null, hasSpecialPrices: boolean} | null} */
-  #choice = null;
-  /** Settles when `#choice` matches the menus. @type {Promise<void>} */
+  /** Null while it is being read. @type {ChosenHall | null} */
+  #chosenHall = null;
+  /** A showing from the public timetable, if the venue has none of the film. It gives the length, and the details of
+   * a typed title with a format, such as "Dune (3D)".
+   * @type {VenueShowing | undefined} */
+  #timetableFilm;
+  /** Settles when `#chosenHall` and the prices match the menus. @type {Promise<void>} */
   #loading = Promise.resolve();
   #shell;
   #venueDay;
   #halls;
+  #films;
   #film;
   #hall;
   #opening;
   #close;
 
   /** @param {Shell} shell @param {VenueDay} venueDay @param {VenueHall[]} halls
-   * @param {import("../shell/opening-client.js").OpeningClient[]} openings @param {() => void} close */
-  constructor(shell, venueDay, halls, openings, close) {
+   * @param {import("../shell/opening-client.js").OpeningClient[]} openings
+   * @param {Awaited<ReturnType<typeof readKnownFilms>>} knownFilms @param {() => void} close */
+  constructor(shell, venueDay, halls, openings, knownFilms, close) {
     this.#shell = shell;
     this.#venueDay = venueDay;
     this.#halls = halls;
     this.#close = close;
 
-    const films = [...groupBy(this.#candidates, ({ title }) => title)].map(([title, [showing]]) => [
-      title,
-      localizedTitle(showing),
-    ]);
-    films.sort(([, a], [, b]) => a.localeCompare(b));
+    this.#films = filmChoices(this.#candidates, knownFilms);
     this.#day.value = venueDay.day;
     const ofOpening = this.#candidates.filter(({ opening }) => opening === shell.opening);
     const usual = this.#nearest(ofOpening.length > 0 || shell.isOpeningChosen ? ofOpening : this.#candidates);
-    this.#film = selectInput("film", [...films, [OTHER_FILM, messages.otherFilm]], usual?.title ?? OTHER_FILM, () =>
-      this.#followFilm(),
+    const isUsual = (/** @type {VenueShowing} */ it) => it === usual;
+    const proposed = this.#films.find(({ showings }) => showings.some(isUsual))?.value ?? OTHER_FILM;
+    const options = (/** @type {boolean} */ isHere) =>
+      this.#films
+        .filter(({ showings }) => showings.length > 0 === isHere)
+        .map(({ value, label }) => html("option", { value, selected: value === proposed }, label));
+    this.#film = html(
+      "select",
+      { name: "film", onchange: () => this.#changeFilm() },
+      options(true),
+      options(false).length > 0 && html("optgroup", { label: messages.filmsElsewhere }, options(false)),
+      html("option", { value: OTHER_FILM, selected: proposed === OTHER_FILM }, messages.otherFilm),
     );
 
     const hallNames = halls.map((hall) => [hall.name, shownName(hall)]);
@@ -122,7 +140,7 @@ class AddShowingForm {
   }
 
   get #zone() {
-    return this.#choice?.hall.stated.time_zone ?? this.#venueDay.zone;
+    return this.#chosenHall?.stated.time_zone ?? this.#venueDay.zone;
   }
 
   /** The timestamp of a time on the chosen business day. @param {string} time */
@@ -142,9 +160,15 @@ class AddShowingForm {
     return [...showings].sort((a, b) => distance(a) - distance(b) || isSelected(b) - isSelected(a))[0];
   }
 
-  /** The film's showing that gives its translations, its length and its prices. */
+  /** The film in the menu, or the known one whose title staff have typed. */
+  get #chosenFilm() {
+    if (this.#film.value === OTHER_FILM) return choiceNamed(this.#films, this.#title.value);
+    return this.#films.find(({ value }) => value === this.#film.value);
+  }
+
+  /** The film's showing at the venue that gives its translations, its length and its prices. */
   get #model() {
-    const ofFilm = this.#candidates.filter(({ title }) => title === this.#film.value);
+    const ofFilm = this.#chosenFilm?.showings ?? [];
     return this.#nearest(ofFilm.filter(({ opening }) => opening === this.#opening.value)) ?? this.#nearest(ofFilm);
   }
 
@@ -170,11 +194,11 @@ class AddShowingForm {
         html("label", {}, this.#startLabel, " ", this.#start),
         field(messages.end, this.#end),
         openingField,
-        field(messages.prices, this.#priceMenu),
-        this.#amountArea,
+        this.#prices.fields,
         isUnnamed ? venueFields() : field(externalIdLabel(), externalId),
       ),
-      this.#priceText,
+      this.#otherSale,
+      this.#prices.summary,
       this.#blockArea,
       this.#sharingField,
       html(
@@ -191,21 +215,25 @@ class AddShowingForm {
     await this.#followFilm();
     if (!values) return;
 
-    // Each pass creates the controls that depend on those of the pass before.
-    for (const update of [() => this.#load(), () => this.#showPrices(), () => this.#showPriceText()]) {
-      for (const [name, value] of Object.entries(values)) {
-        if (this.element.elements.namedItem(name)) this.element[name].value = value;
-      }
-      await update();
+    for (const [name, value] of Object.entries(values)) {
+      if (this.element.elements.namedItem(name)) this.element[name].value = value;
     }
     this.#filmOfEnd = this.#film.value;
+    this.#prices.restore(values);
+    await this.#load();
+  }
+
+  #changeFilm() {
+    this.#prices.reset();
+    this.#timetableFilm = undefined;
+    return this.#followFilm();
   }
 
   /** Proposes the opening that sells the film around that day, or for another film the venue's nearest showing. */
   #followFilm() {
     const offered = [...this.#opening.options].map(({ value }) => value);
     const onSale = this.#candidates.filter(({ opening }) => offered.includes(opening));
-    const ofFilm = onSale.filter(({ title }) => title === this.#film.value);
+    const ofFilm = (this.#chosenFilm?.showings ?? []).filter(({ opening }) => offered.includes(opening));
     const isChosen = this.#shell.isOpeningChosen && offered.includes(this.#shell.opening);
 
     const proposed = this.#nearest(ofFilm) ?? (isChosen ? this.#shell : this.#nearest(onSale));
@@ -216,8 +244,9 @@ class AddShowingForm {
 
   /** Undefined if no showing of the film has an end. */
   get #runningTimeMs() {
-    const title = this.#film.value || this.#title.value.trim();
-    return runningTimeMs(title, [...(this.#model ? [this.#model] : []), ...this.#candidates]);
+    const model = this.#model ?? this.#timetableFilm;
+    const showings = this.#chosenFilm?.showings ?? [];
+    return model && runningTimeMs(model.title, [model, ...showings]);
   }
 
   #suggestEnd() {
@@ -229,50 +258,75 @@ class AddShowingForm {
     if (start && lengthMs) this.#end.value = formatTime(start + lengthMs, this.#zone);
   }
 
+  /** @returns {Promise<PriceModel | undefined>} */
+  async #readPriceModel() {
+    const shell = this.#shell;
+    const showing = this.#model;
+    if (showing) {
+      const { prices } = await shell.list.client(showing.opening).plan(showing.plan);
+      return { showing, prices: withOverrides(prices, showing.prices) };
+    }
+
+    const film = this.#chosenFilm?.film.film ?? this.#title.value.trim();
+    return film ? modelInTimetable(shell, film, this.#venueDay.venue) : undefined;
+  }
+
+  /** Whether only staff know if the new showing costs as much as the model. A second opera may, but a weekend's price
+   * would not apply on a Monday. @param {ChosenHall} hall @param {PriceModel} model */
+  async #isPriceOpen(hall, model) {
+    const { opening, plan, price_basis: basis } = model.showing;
+    if (opening !== hall.opening.opening) return differsFromStandard(hall, model);
+    if (hall.isNew) return false;
+    if (basis) return basis !== "standard";
+    return hasSpecialPrices(this.#halls, model.showing, (await hall.opening.plan(plan)).prices);
+  }
+
   /** Reads the chosen hall, and the prices of the film's other showing. */
   #load() {
-    const { list } = this.#shell;
     const hall = this.#halls.find(({ name }) => name === this.#hall.value);
-    const model = this.#model;
     this.#title.disabled = this.#film.value !== OTHER_FILM;
     this.#titleField.hidden = this.#title.disabled;
-    this.#choice = null;
-    this.#showChoice();
+    this.#chosenHall = null;
+    this.#prices.clear();
+    this.#otherSale.replaceChildren();
+    this.#showHall();
     if (!hall) return (this.#loading = Promise.resolve());
 
     const loading = Promise.all([
-      chooseHall(hall, list.client(this.#opening.value), this.#approximateStart),
-      model && list.client(model.opening).plan(model.plan),
-    ]).then(([chosen, modelPlan]) => {
+      chooseHall(hall, this.#shell.list.client(this.#opening.value), this.#approximateStart),
+      this.#prices.chosenModel ?? this.#readPriceModel(),
+    ]).then(async ([chosen, model]) => {
+      const isPriceOpen = model !== undefined && (await this.#isPriceOpen(chosen, model));
       if (this.#loading !== loading) return;
-      this.#choice = {
-        hall: chosen,
-        modelPrices: modelPlan ? withOverrides(modelPlan.prices, model?.prices) : null,
-        hasSpecialPrices: Boolean(model && modelPlan && hasSpecialPrices(this.#halls, model, modelPlan.prices)),
-      };
-      this.#showChoice();
+
+      this.#chosenHall = chosen;
+      this.#timetableFilm = model?.isOnlyFilm ? model.showing : undefined;
+      if (!this.#end.value) this.#suggestEnd();
+      this.#prices.show(chosen, model, isPriceOpen);
+      if (model && isPriceOpen) this.#showOtherSale(chosen, model);
+      this.#showHall();
       // The prices and blocked seats may have pushed the buttons out of view.
       if (matchMedia("(min-width: 48rem)").matches) this.element.scrollIntoView({ block: "nearest" });
     });
     return (this.#loading = loading);
   }
 
-  #showChoice() {
-    const { hall, modelPrices } = this.#choice ?? {};
-    const model = this.#model;
-    redraw(this.#startLabel, messages.start(zoneOf({ time_zone: this.#zone })));
+  /** Says what the film costs in another opening, and that the new showing will not be part of that sale.
+   * @param {ChosenHall} hall @param {PriceModel} model */
+  #showOtherSale({ opening: { opening }, standard }, { showing, prices, openingTitle }) {
+    const amounts = (/** @type {PriceModel["prices"]} */ list) => shortList(allAmounts(list));
+    if (showing.opening === opening || !amounts(prices)) return;
 
-    // In a hall that is new to the opening, the standard prices are those of another sale.
-    const canCopy = hall && model && modelPrices && (hall.isNew || currencyOf(modelPrices));
-    const copyText = canCopy && messages.pricesAs(formatDateTime(model.starts_at, model.time_zone), hallName(model));
-    // Only staff know whether a second opera costs as much as the first, or whether that was a weekend's price.
-    this.#priceMenu.required = Boolean(copyText) && !hall?.isNew && this.#choice?.hasSpecialPrices === true;
-    this.#priceMenu.replaceChildren(
-      this.#priceMenu.required ? html("option", { value: "" }, messages.choosePrices) : "",
-      html("option", { value: "standard" }, messages.standardPrices),
-      copyText ? html("option", { value: "model", selected: hall.isNew }, copyText) : "",
+    const other = openingTitle ? `${openingTitle} (${showing.opening})` : openingName(this.#shell, showing.opening);
+    this.#otherSale.replaceChildren(
+      html("p", {}, html("b", {}, messages.otherSalePrices(other, amounts(prices), amounts(standard) || "–"))),
+      html("p", {}, messages.willBeSoldIn(openingName(this.#shell, opening))),
     );
-    this.#showPrices();
+  }
+
+  #showHall() {
+    const hall = this.#chosenHall;
+    redraw(this.#startLabel, messages.start(zoneOf({ time_zone: this.#zone })));
 
     const checkboxes = (hall?.blocks ?? []).map((block) =>
       html(
@@ -285,50 +339,6 @@ class AddShowingForm {
     this.#blockArea.replaceChildren(...checkboxes);
     // A plan that blocks nothing leaves no seats for another showing.
     this.#sharingField.hidden = Object.keys(hall?.plan.details.blocked ?? {}).length === 0;
-  }
-
-  /** Asks for an amount for each of the hall's categories, because the other showing's hall may have different ones. */
-  #showPrices() {
-    const { hall, modelPrices } = this.#choice ?? {};
-    const currency = modelPrices && this.#priceMenu.value === "model" && currencyOf(modelPrices);
-    const fields = (hall && currency ? categoriesOf(hall) : []).map((category) => {
-      const input = html("input", {
-        name: `amount-${category}`,
-        required: true,
-        size: 7,
-        inputmode: "decimal",
-        autocomplete: "off",
-        value: modelPrices && amountText(suggestedPrice(modelPrices, category)),
-        oninput: () => this.#showPriceText(),
-      });
-      return field(`${category || messages.otherSeats} (${currency})`, input);
-    });
-    this.#amountArea.replaceChildren(...fields);
-    this.#showPriceText();
-  }
-
-  /** The prices that replace the standard ones, or null. An invalid amount also keeps the form from being sent. */
-  #enteredPrices() {
-    const { hall, modelPrices } = this.#choice ?? {};
-    if (!hall || !modelPrices || this.#priceMenu.value !== "model") return null;
-
-    const byCategory = new Map();
-    for (const input of this.#amountArea.querySelectorAll("input")) {
-      const price = parsePrice(input.value, currencyOf(modelPrices));
-      input.setCustomValidity(price ? "" : invalidAmountMessage());
-      byCategory.set(input.name.replace("amount-", ""), price);
-    }
-    return pricesLike(hall, modelPrices, byCategory);
-  }
-
-  #showPriceText() {
-    const hall = this.#choice?.hall;
-    if (!hall || !this.#priceMenu.value) return redraw(this.#priceText);
-
-    const entered = this.#enteredPrices();
-    const planPrices = { ...hall.standard, seat_prices: hall.plan.details.seat_prices ?? {} };
-    const prices = entered && !hall.isNew ? withOverrides(planPrices, entered) : (entered ?? hall.standard);
-    redraw(this.#priceText, allAmounts(prices).join(" · ") || messages.noPrices);
   }
 
   /** Returns null, and says why, if daylight saving skips one of the times. */
@@ -348,7 +358,7 @@ class AddShowingForm {
     await this.#loading.catch(() => this.#load());
     if (!this.#end.value) this.#suggestEnd();
 
-    const hall = this.#choice?.hall;
+    const hall = this.#chosenHall;
     const times = hall && element.reportValidity() && this.#enteredTimes();
     if (!hall || !times) return;
 
@@ -357,9 +367,11 @@ class AddShowingForm {
 
     const typed = (/** @type {string} */ name) => (element[name] ? readInput(element[name]) : null);
     const neighbours = this.#venueDay.showings.here;
+    const known = this.#chosenFilm?.film;
     const details = {
-      title: this.#model?.title ?? this.#title.value.trim(),
-      titles: this.#model?.titles,
+      title: known?.title ?? this.#title.value.trim(),
+      titles: this.#model?.titles ?? known?.titles,
+      ...filmDetails(known ?? this.#timetableFilm ?? {}),
       ...times,
       time_zone: this.#zone,
       // A showing at another venue than its hall's would get other standard prices and blocked seats.
@@ -373,7 +385,7 @@ class AddShowingForm {
     };
     const checkboxes = [...this.#blockArea.querySelectorAll("input")];
     const blocks = hall.blocks.filter((_, index) => checkboxes[index].checked);
-    if (!(await addShowing(this.#shell, hall, details, this.#enteredPrices(), blocks))) return;
+    if (!(await addShowing(this.#shell, hall, details, this.#prices.entered(), blocks))) return;
 
     await hall.opening.refresh();
     if (!element.isConnected) return;
@@ -402,13 +414,13 @@ export async function addShowingForm(shell, venueDay, close, values) {
   if (venueDay.showings.isIncomplete) return refusal(messages.hallsUnavailable);
 
   try {
-    const halls = await readVenueHalls(venueDay.showings);
+    const [halls, films] = await Promise.all([readVenueHalls(venueDay.showings), readKnownFilms(shell)]);
     if (halls.length === 0) return refusal(messages.noHalls);
 
     const openings = openingsOnSale(shell, venueDay, halls);
     if (openings.length === 0) return refusal(messages.noOpeningOnSale);
 
-    const showingForm = new AddShowingForm(shell, venueDay, halls, openings, close);
+    const showingForm = new AddShowingForm(shell, venueDay, halls, openings, films, close);
     await showingForm.start(values);
     return showingForm.element;
   } catch (error) {

@@ -7,12 +7,13 @@ import { priceListOf, withOverrides } from "../prices/fares.js";
 import { plannedShowings, savesShowings, sendRequests } from "../schedule/planned-requests.js";
 import { checkShowings } from "../schedule/programme-checks.js";
 import { PublishedHalls } from "../schedule/published-halls.js";
-import { acceptsWarnings, noteElements } from "../schedule/schedule-warnings.js";
-import { blockedSeats, inScope, outOfServiceFacts } from "../schedule/stated-halls.js";
+import { acceptsWarnings } from "../schedule/schedule-warnings.js";
+import { blockedSeats, inScope, outOfServiceFacts, standardOn } from "../schedule/stated-halls.js";
 import { acceptsDuplicates } from "../showings/external-ids.js";
 import { overlapText } from "../localization/overlap-text.js";
 import { wallClock } from "../localization/venue-time.js";
-import { zoneOf } from "./day-layout.js";
+import { openingName } from "./day-chart.js";
+import { dayAt, zoneOf } from "./day-layout.js";
 import { uuid } from "../../shared/digest.js";
 import { messages } from "./messages/venue-day.messages.js";
 
@@ -27,10 +28,11 @@ import { messages } from "./messages/venue-day.messages.js";
  * @property {import("../schedule/stated-halls.js").StatedHall} stated From the opening that gives the layout
  * @property {boolean} isNew Whether the selling opening lacks the hall
  * @property {import("../plans/plan-files.js").Plan} plan
- * @property {PriceList} standard
+ * @property {PriceList} standard That of the showing's day
  * @property {Block[]} blocks Those from the venue's other openings
  *
  * @typedef {Omit<Showing, "showing" | "plan" | "hall" | "prices">} ShowingDetails
+ * @typedef {{prices: Prices, price_basis: import("../prices/fares.js").PriceBasis}} ShowingPrices
  */
 
 /** @param {import("./hall-uses.js").VenueHall} hall @param {OpeningClient} opening @param {number} time
@@ -44,7 +46,7 @@ export async function chooseHall(hall, opening, time) {
     stated,
     isNew: client !== opening,
     plan: { seating, details },
-    standard: withOverrides(priceListOf({ seating, details }), stated.standard.prices),
+    standard: withOverrides(priceListOf({ seating, details }), standardOn(stated, dayAt(time, zoneOf(stated)))),
     blocks: blocksFromOtherOpenings(hall, opening, source, seating),
   };
 }
@@ -53,7 +55,7 @@ export async function chooseHall(hall, opening, time) {
 export const categoriesOf = ({ standard }) => [...new Set(standard.categories.values())].sort();
 
 /** The price that another showing suggests for a category. One price for all its seats suits any category.
- * @param {PriceList} model @param {string} category @returns {Price | undefined} */
+ * @param {Required<Prices>} model @param {string} category @returns {Price | undefined} */
 export function suggestedPrice({ category_prices: prices }, category) {
   if (Object.hasOwn(prices, category)) return prices[category];
 
@@ -62,7 +64,7 @@ export function suggestedPrice({ category_prices: prices }, category) {
 }
 
 /** Prices for a hall, with those of another showing's ticket types that fit its categories.
- * @param {ChosenHall} hall @param {PriceList} model @param {Map<string, Price>} byCategory @returns {Required<Prices>} */
+ * @param {ChosenHall} hall @param {Required<Prices>} model @param {Map<string, Price>} byCategory @returns {Required<Prices>} */
 export function pricesLike(hall, model, byCategory) {
   const categories = categoriesOf(hall).filter(Boolean);
   const uncategorised = [...hall.standard.categories].filter(([, category]) => !category);
@@ -127,11 +129,13 @@ function blockingRequests({ isNew, stated }, showing, blocks, stage) {
 /**
  * Adds the showing, unless its hall is in use or staff go back because of a warning. Returns whether it was added.
  * @param {Shell} shell @param {ChosenHall} hall @param {ShowingDetails} details
- * @param {Prices | null} prices Null for the hall's standard prices
+ * @param {ShowingPrices | null} entered Null for the hall's standard prices
  * @param {Block[]} blocks Those of `hall.blocks` that stay off sale
  */
-export async function addShowing(shell, hall, details, prices, blocks) {
+export async function addShowing(shell, hall, details, entered, blocks) {
   const { opening: client, stated, isNew } = hall;
+  // A hall that is new to the opening gets the entered prices as its standard.
+  const own = isNew ? null : entered;
   // An unused plan, such as that of a failed attempt, may already have the plain name.
   const plan = isNew ? `${slug(stated.plan).slice(0, 30)}-${uuid().slice(0, 8)}` : stated.plan;
   const { showings } = await client.fresh("/showings");
@@ -148,8 +152,8 @@ export async function addShowing(shell, hall, details, prices, blocks) {
   const programme = { halls: [...described, ...others], showings, closes_at, rehearsal };
 
   // The empty band asks for the hall's standard prices.
-  const checked = { ...showing, ...(prices && !isNew ? { prices } : { band: "" }) };
-  const { warnings, notes, overlaps, requests } = await checkShowings(shell, client.opening, programme, [checked]);
+  const checked = { ...showing, ...(own ?? { band: "" }) };
+  const { warnings, overlaps, requests } = await checkShowings(shell, client.opening, programme, [checked]);
   if (overlaps.length > 0) {
     shell.tell(overlapText(overlaps), true);
     return false;
@@ -157,12 +161,14 @@ export async function addShowing(shell, hall, details, prices, blocks) {
   if (!(await acceptsWarnings(warnings, [showing]))) return false;
 
   const [planned] = plannedShowings(requests).add;
-  const add = [{ ...showing, ends_at: planned.ends_at, prices: prices && !isNew ? prices : planned.prices }];
+  const add = [
+    { ...showing, ends_at: planned.ends_at, ...(own ?? { prices: planned.prices, price_basis: "standard" }) },
+  ];
   const completed = requests.flatMap((request) => {
-    if (request.plan) return { ...request, body: copiedPlan(hall, prices, blocks) };
+    if (request.plan) return { ...request, body: copiedPlan(hall, entered?.prices ?? null, blocks) };
     if (!savesShowings(request)) return request;
     return [{ ...request, body: { add } }, ...blockingRequests(hall, showing, blocks, request.stage)];
   });
-  const done = [messages.showingAdded, ...noteElements(notes).map((note) => note.textContent)].join(" ");
+  const done = messages.showingAdded(openingName(shell, client.opening));
   return sendRequests(shell, client.opening, completed, done);
 }

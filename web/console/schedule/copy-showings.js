@@ -3,6 +3,7 @@
 
 import { isOverlap, timesOf } from "./occupancy.js";
 import { addDays, daysBetween } from "./programme-days.js";
+import { isSameFilm } from "../../shared/film-identity.js";
 import { businessDay } from "../../shared/venue-calendar.js";
 import { groupBy } from "../widgets/group-by.js";
 import { possibleTimestamps, wallClock } from "../localization/venue-time.js";
@@ -35,7 +36,7 @@ export function showingsToCopy(showings, { from, days }, zone) {
 
 /** @param {Slot} copy @param {Slot[]} inHall @param {number} now @returns {ScheduleLine["change"]} */
 function outcome({ showing: copy, start, end }, inHall, now) {
-  const same = inHall.filter((slot) => slot.start === start && slot.showing.title === copy.title);
+  const same = inHall.filter((slot) => slot.start === start && isSameFilm(slot.showing, copy));
   if (same.length > 0) return same.every(({ showing }) => showing.cancelled) ? "cancelled" : "unchanged";
   if (start <= now) return "past";
 
@@ -73,6 +74,7 @@ export function copyShowings(showings, request, { zone, now, hallOf }) {
     const showing = {
       ...original,
       sale_ended: undefined,
+      import_mark: undefined,
       showing: newId(original.plan, local),
       starts_at: new Date(start).toISOString(),
       ends_at: originalEnd ? new Date(start + originalEnd - originalStart).toISOString() : undefined,

@@ -4,7 +4,8 @@
 import { Fares } from "../../seats/fares.js";
 import { allAmounts, changedAmounts } from "../prices/price-texts.js";
 import { shortList } from "../widgets/long-lists.js";
-import { formatTime, localizedTitle } from "../localization/localization.js";
+import { formatDateTime, formatTime, localizedTitle } from "../localization/localization.js";
+import { dayOf } from "../programme/day-layout.js";
 import { messages } from "./messages/schedule.messages.js";
 
 /**
@@ -36,7 +37,9 @@ export function priceDifference(before, after, hall) {
 /** One text for each value that differs, except prices.
  * @param {ScheduledShowing} before @param {ScheduledShowing} after @param {string} zone */
 export function differences(before, after, zone) {
-  const time = (/** @type {string | null | undefined} */ at) => at && formatTime(at, zone);
+  const isSameDay = dayOf({ ...before, time_zone: zone }) === dayOf({ ...after, time_zone: zone });
+  const time = (/** @type {string | null | undefined} */ at) =>
+    at && (isSameDay ? formatTime : formatDateTime)(at, zone);
   const otherTitles = (/** @type {ScheduledShowing} */ showing) =>
     [showing.title, ...Object.values(showing.titles ?? {})].filter((it) => it !== localizedTitle(showing)).join(", ");
   const isSameTitle = localizedTitle(before) === localizedTitle(after);
@@ -45,6 +48,13 @@ export function differences(before, after, zone) {
     isSameTitle ? [messages.fields.titles, otherTitles] : [messages.fields.title, localizedTitle],
     [messages.fields.starts_at, (showing) => time(showing.starts_at)],
     [messages.fields.ends_at, (showing) => time(showing.ends_at)],
+    [messages.fields.film_code, (showing) => showing.film_code],
+    [messages.fields.age_rating, (showing) => showing.age_rating],
+    [messages.fields.distributor, (showing) => showing.distributor],
+    [
+      messages.fields.plan,
+      (showing) => (before.plan === after.plan ? "" : (showing.hall_name ?? showing.hall ?? showing.plan)),
+    ],
     [messages.fields.venue, (showing) => showing.venue_name ?? showing.venue],
     [messages.fields.cancelled, (showing) => (showing.cancelled ? messages.isCancelled : messages.isOnSale)],
     // A published showing has no band to compare with.
@@ -53,4 +63,14 @@ export function differences(before, after, zone) {
   return values.flatMap(([name, value]) =>
     (value(before) || "") === (value(after) || "") ? [] : `${name}: ${arrow(value(before), value(after))}`,
   );
+}
+
+/** How the file's row differs from a showing that may stay as it is.
+ * @param {import("./schedule-preview.js").ScheduleLine} line @param {string} zone */
+export function proposedDifferences({ before, proposed, beforeHall, proposedHall }, zone) {
+  if (!before || !proposed) return [];
+
+  const amounts = changedAmounts(pricesOf(before, beforeHall), pricesOf(proposed, proposedHall), messages.noValue);
+  const prices = amounts.length > 0 ? [`${messages.fields.prices}: ${shortList(amounts)}`] : [];
+  return [...differences(before, proposed, zone), ...prices];
 }

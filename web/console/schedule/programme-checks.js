@@ -44,7 +44,7 @@ export async function sendCheck(shell, opening, url, body) {
 
 /** @param {Shell} shell @param {string} opening @param {CheckBody["programme"]} programme
  * @param {ScheduledShowing[]} showings
- * @returns {Promise<{warnings: Warning[], notes?: Warning[], overlaps: Overlap[], requests: PlannedRequest[]}>} */
+ * @returns {Promise<{warnings: Warning[], overlaps: Overlap[], requests: PlannedRequest[]}>} */
 export const checkShowings = (shell, opening, programme, showings) =>
   sendCheck(shell, opening, "/v1/programme-checks", { programme, showings });
 

@@ -13,6 +13,10 @@ import { units } from "../localization/messages/units.messages.js";
 
 /** @typedef {import("../shell/shell.js").Shell} Shell */
 
+/** The errors and warnings that staff resolve with another price table, or by typing a band's prices. */
+const PRICE_CAUSES = ["unpriced-band", "unpriced-hall", "incomplete-table", "band-for-other-standard"];
+const BAND_WARNINGS = ["outdated-band", "outdated-table", "mistyped-band", "mixed-standards"];
+
 /** @param {Shell} shell @returns {import("./schedule-preview.js").ScheduleTarget} */
 export function publishedTarget(shell) {
   const { opening, selected } = shell;
@@ -29,11 +33,12 @@ export function publishedTarget(shell) {
       described.map((hall) => ({
         ...hall,
         isDraft: false,
-        inherited: halls.inherited.get(hall.plan),
+        inherited: halls.tablePrices(hall)?.inherited,
         later: hall.stated?.standard.later,
         blocks: hall.stated?.blocks ?? unpublishedBlocks(halls.added.get(hall.plan)?.plan),
       })),
-    async describe() {
+    async describe(isOneOff) {
+      if (isOneOff !== undefined) await halls.setTablePurpose(isOneOff);
       const [current, sales] = await Promise.all([showings(), selected.fresh("/sales")]);
       /** @type {[string, number][]} */
       const taken = sales.showings.map((/** @type {any} */ { showing, booked, held }) => [showing, booked + held]);
@@ -55,8 +60,8 @@ export function publishedTarget(shell) {
       halls.newHallForms(newHalls, checkAgain),
       halls.bandsEditor(
         lines.map(({ showing }) => showing),
-        faults.some(({ cause }) => cause === "unpriced-band" || cause === "unpriced-hall") ||
-          warnings.some(({ kind }) => kind === "outdated-band"),
+        faults.some(({ cause }) => PRICE_CAUSES.includes(cause)) ||
+          warnings.some(({ kind }) => BAND_WARNINGS.includes(kind)),
         checkAgain,
       ),
     ],

@@ -15,7 +15,7 @@ import { units } from "../localization/messages/units.messages.js";
 /**
  * @typedef {import("../prices/fares.js").Prices} Prices
  * @typedef {Pick<import("./schedule-preview.js").ScheduleLine, "showing" | "hall">} PricedLine
- * @typedef {{plan: string, name: string, venue?: string, before: Prices, after: Prices}} StandardChange
+ * @typedef {{plan: string, name: string, venue?: string, before: Prices, after: Prices, from?: string}} StandardChange
  * @typedef {{isOn: boolean, set: (isOn: boolean) => unknown}} Choice
  */
 
@@ -42,6 +42,9 @@ function sourceOf({ showing, hall }) {
   if (!hall || hall.isDraft) return hall?.origin ? messages.standardOf(hall.origin) : sources.draft;
   if (showing.band === "" && hall.bands?.[""])
     return allAmounts(hall.inherited ?? {}).length > 0 ? sources.tableAndHall : sources.table;
+
+  const { price_basis: basis } = showing;
+  if (basis && basis !== "standard") return basis === "own" ? sources.own : messages.namedBand(basis.band);
 
   const { prices = {}, source, former } = hall.stated?.standard ?? { prices: hall.prices, source: "plan", former: [] };
   const own = pricesOf(showing, hall);

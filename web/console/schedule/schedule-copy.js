@@ -9,7 +9,7 @@ import { businessDay } from "../../shared/venue-calendar.js";
 import { number } from "../localization/localization.js";
 import { plannedShowings } from "./planned-requests.js";
 import { checkShowings } from "./programme-checks.js";
-import { acceptsWarnings, noteElements, overlapElements, warningElements } from "./schedule-warnings.js";
+import { acceptsWarnings, overlapElements, warningElements } from "./schedule-warnings.js";
 import { saleSummary } from "./sale-summary.js";
 import { hallFinder } from "./stated-halls.js";
 import { isChange, schedulePreview } from "./schedule-preview.js";
@@ -19,8 +19,8 @@ const WEEK_DAYS = 7;
 const MAX_COPIES = 60;
 
 /** What must not change between the preview and the copy.
- * @param {{added: unknown, warnings: unknown, notes: unknown, requests: unknown}} planned */
-const fingerprint = ({ added, warnings, notes, requests }) => JSON.stringify([added, warnings, notes, requests]);
+ * @param {{added: unknown, warnings: unknown, requests: unknown}} planned */
+const fingerprint = ({ added, warnings, requests }) => JSON.stringify([added, warnings, requests]);
 
 /** @param {import("../shell/shell.js").Shell} shell @param {import("./schedule-preview.js").ScheduleTarget} target
  * @param {import("./schedule-preview.js").ScheduledShowing[]} known The showings from which the dates are proposed */
@@ -72,14 +72,14 @@ export function scheduleCopy(shell, target, known) {
     }
 
     // Preview the prices that the server has planned, which follow a change of the hall's prices.
-    const { warnings, notes, requests } = check;
+    const { warnings, requests } = check;
     const prices = new Map(plannedShowings(requests).add.map((it) => [it.showing, it.prices]));
     const hallOf = hallFinder(target.priced(programme.halls));
     for (const line of newLines()) {
       line.showing.prices = prices.get(line.showing.showing);
       line.hall = hallOf(line.showing);
     }
-    return { lines, added: added(), overlaps, warnings, notes, requests };
+    return { lines, added: added(), overlaps, warnings, requests };
   }
 
   /** @param {Awaited<ReturnType<typeof plan>>} planned */
@@ -104,7 +104,7 @@ export function scheduleCopy(shell, target, known) {
       schedulePreview(target, planned.lines, {
         summary: saleSummary(planned.lines.filter(isChange)),
         warnings,
-        notes: [...overlapElements(planned.overlaps), ...noteElements(planned.notes)],
+        notes: overlapElements(planned.overlaps),
         confirm: messages.addShowings,
         apply,
         discard,

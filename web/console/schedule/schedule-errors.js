@@ -27,7 +27,10 @@ function translated(error) {
   const templates = messages.causes;
   const template = templates[cause];
   if (!template) return error;
-  const words = cause === "missing-schedule-column" ? values.map((role) => messages.roles[role] ?? role) : values;
+  const words = values.map((value, position) => {
+    if (cause === "missing-schedule-column") return messages.roles[value] ?? value;
+    return cause === "band-for-other-standard" && position === 2 ? formatDay(value) : value;
+  });
   return {
     ...error,
     problem: template.replace(/\{(\d)\}/g, (_, position) => words[position] ?? ""),

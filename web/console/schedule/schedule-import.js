@@ -2,16 +2,18 @@
 // Imports a schedule file into a draft or a published opening. The server parses the file and compares it with the
 // existing showings.
 
-import { bookedShowings, withDecision } from "./booked-showings.js";
+import { showingQuestions, withDecision } from "./showing-questions.js";
 import { base64 } from "../widgets/draft-fields.js";
 import { ignoredText } from "../plans/file-errors.js";
 import { encodingNotice, sendWithEncodingHints } from "../plans/table-encoding.js";
 import { importWarnings } from "./import-warnings.js";
+import { filmDetails, readKnownFilms } from "./known-films.js";
 import { shortList } from "../widgets/long-lists.js";
 import { button, field, html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
+import { savesShowings } from "./planned-requests.js";
 import { sendCheck } from "./programme-checks.js";
-import { acceptsWarnings, noteElements, warningElements } from "./schedule-warnings.js";
+import { acceptsWarnings, warningElements } from "./schedule-warnings.js";
 import { scheduleErrorList } from "./schedule-errors.js";
 import { choiceCheckbox, saleSummary } from "./sale-summary.js";
 import { PURPOSES, purposeQuestion } from "../prices/table-purpose.js";
@@ -35,7 +37,6 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {import("../plans/table-encoding.js").LegacyEncoding} [encoding] Set if the file is not Unicode
  * @property {import("../plans/file-errors.js").FileError[]} faults
  * @property {import("./schedule-warnings.js").Warning[]} warnings
- * @property {import("./schedule-warnings.js").Warning[]} notes
  * @property {import("../prices/table-purpose.js").TableDifference[]} tableDifferences
  * @property {import("./programme-checks.js").PlannedRequest[]} requests
  * @property {import("./sale-summary.js").StandardChange[]} standardChanges
@@ -56,6 +57,9 @@ const LAYOUT_CAUSES = [
   "bad-time",
 ];
 
+/** The questions that are asked about one showing, beside the preview. */
+const SHOWING_CAUSES = ["sold-showing", "staff-changed"];
+
 /** @param {import("../plans/file-errors.js").Answers} [answers] */
 const purposeOf = (answers) => PURPOSES.find((purpose) => answers?.[purpose]);
 
@@ -69,10 +73,12 @@ function withPurpose(upload, purpose) {
 /** @param {import("../shell/shell.js").Shell} shell @param {ScheduleTarget} target @param {ScheduleUpload} upload
  * @returns {Promise<ScheduleCheck>} */
 async function checkSchedule(shell, target, { bytes, answers }) {
-  const { programme, zone } = await target.describe();
+  const isOneOff = Boolean(answers?.one_off_prices);
+  const [{ programme, zone }, known] = await Promise.all([target.describe(isOneOff), readKnownFilms(shell)]);
+  const films = known.map((film) => ({ title: film.title, titles: film.titles, ...filmDetails(film) }));
   const { encoding, ...others } = answers ?? {};
   const options = { time_zone: zone, ...others, remove_omitted: Boolean(answers?.remove_omitted) };
-  const request = { schedule: bytes, encoding, options, programme };
+  const request = { schedule: bytes, encoding, options, programme: { ...programme, films } };
   /** @type {any} */
   const check = await sendWithEncodingHints((hints) =>
     sendCheck(shell, target.opening, "/v1/schedule-checks", { ...request, ...hints }),
@@ -91,11 +97,28 @@ async function checkSchedule(shell, target, { bytes, answers }) {
     for (const hall of differences.flatMap((it) => hallOf(it) ?? []))
       hall.bands = Object.fromEntries(Object.entries(hall.bands ?? {}).filter(([band]) => band));
   const [sold, bookings] = [programme.sold, programme.bookings].map((counts) => new Map(Object.entries(counts ?? {})));
+  const askedAbout = (/** @type {string[]} */ causes) =>
+    new Set(
+      /** @type {ScheduleCheck["faults"]} */ (check.faults)
+        .filter(({ cause }) => causes.includes(cause))
+        .flatMap(({ candidates = [] }) => candidates.map(({ value }) => value)),
+    );
+  const [undecided, staffChanged] = [SHOWING_CAUSES, ["staff-changed"]].map(askedAbout);
   for (const line of lines) {
-    const { showing: id, plan } = line.showing;
-    const { venue_name, hall_name } = hallOf(line.showing) ?? {};
-    Object.assign(line.showing, { hall: hallNames.get(plan), venue_name, hall_name });
-    Object.assign(line, { before: current.get(id), hall: hallOf(line.showing) });
+    const { showing: id } = line.showing;
+    for (const showing of [line.showing, ...(line.proposed ? [line.proposed] : [])]) {
+      const { venue_name, hall_name } = hallOf(showing) ?? {};
+      Object.assign(showing, { hall: hallNames.get(showing.plan), venue_name, hall_name });
+    }
+    const before = current.get(id);
+    Object.assign(line, {
+      before,
+      hall: hallOf(line.showing),
+      beforeHall: before && hallOf(before),
+      proposedHall: line.proposed && hallOf(line.proposed),
+      isOpenQuestion: undecided.has(id),
+      isStaffChanged: staffChanged.has(id),
+    });
     if (sold.has(id)) line.sales = { bookings: bookings.get(id) ?? 0, seats: sold.get(id) };
   }
   for (const { cause, values } of check.faults) {
@@ -109,22 +132,26 @@ async function checkSchedule(shell, target, { bytes, answers }) {
   for (const fault of check.faults)
     if (fault.cause === "no-time-zone")
       fault.candidates = zones.map((value) => ({ field: "time_zone", value, label: value }));
+  /** @param {import("./sale-summary.js").StandardChange} difference */
+  function withPlace({ plan, venue, before, after }) {
+    const hall = hallOf({ plan, venue });
+    const place = showingPlace({ ...hall, venue, hall: hallNames.get(plan) }) || plan;
+    return { place, before, after, inherited: hall?.inherited };
+  }
+
   return {
     lines,
     newHalls: check.new_halls,
     ignored: { lines: check.ignored_lines, columns: check.ignored_columns },
     encoding: check.schedule_encoding,
     faults: check.faults,
-    warnings: check.warnings,
-    notes: check.notes ?? [],
-    tableDifferences: differences.map(({ plan, venue, before, after }) => ({
-      place: showingPlace({ ...hallOf({ plan, venue }), venue, hall: hallNames.get(plan) }) || plan,
-      before,
-      after,
-      inherited: hallOf({ plan, venue })?.inherited,
+    warnings: check.warnings.map((/** @type {{differences?: typeof differences}} */ warning) => ({
+      ...warning,
+      differences: warning.differences?.map(withPlace),
     })),
+    tableDifferences: differences.map(withPlace),
     requests: check.requests,
-    isOneOff: Boolean(answers?.one_off_prices),
+    isOneOff,
     standardChanges: check.standard_changes.map((/** @type {{plan: string}} */ change) => ({
       ...hallOf(change),
       ...change,
@@ -137,12 +164,11 @@ async function checkSchedule(shell, target, { bytes, answers }) {
 /** What must not change between the preview and the import. It omits the counts of bookings, because sales go on. A
  * showing's first booking still shows, as it changes what happens to that showing.
  * @param {ScheduleCheck} check */
-const fingerprint = ({ lines, newHalls, faults, warnings, notes, tableDifferences, standardChanges, requests }) =>
+const fingerprint = ({ lines, newHalls, faults, warnings, tableDifferences, standardChanges, requests }) =>
   JSON.stringify([
     newHalls,
     faults,
     warnings,
-    notes,
     tableDifferences,
     standardChanges,
     requests.filter(({ path }) => path === "/halls"),
@@ -155,14 +181,31 @@ function removalCheckbox({ isDraft }, lines, choice) {
   return choiceCheckbox("remove-omitted", isDraft ? messages.removeOmitted : messages.cancelOmitted, choice);
 }
 
+/** @param {ScheduleLine[]} lines @param {import("./sale-summary.js").Choice} choice */
+function restoringCheckbox(lines, choice) {
+  if (!choice.isOn && !lines.some(({ change, isOpenQuestion }) => change === "edited" && !isOpenQuestion)) return null;
+  return choiceCheckbox("overwrite-staff-changes", messages.overwriteStaffChanges, choice);
+}
+
+/** What an import that changes no showing still has to save. An answer to keep a showing must be saved too, or the
+ * next import would ask again. @param {ScheduleTarget} target @param {ScheduleCheck} check */
+function otherSaving({ isDraft }, { lines, requests }) {
+  if (requests.some((request) => !savesShowings(request))) return messages.saveHalls;
+
+  const hasNewMark = (/** @type {ScheduleLine} */ { change, showing, before }) =>
+    change === "edited" && showing.import_mark !== before?.import_mark;
+  return (isDraft ? lines.some(hasNewMark) : requests.length > 0) && messages.rememberFile;
+}
+
 /** @param {import("../shell/shell.js").Shell} shell @param {ScheduleTarget} target */
 export function scheduleImport(shell, target) {
   const result = html("div", { class: "step schedule-result", tabindex: -1 });
   let latestRequest = 0;
   /** Has every answer so far, including those whose preview has not arrived yet. @type {ScheduleUpload} */
   let latestUpload;
-  /** The differences that staff saw when they said what the price table is for. */
-  let answeredDifferences = "";
+  /** The differences that staff saw when they said what the price table is for.
+   * @type {ScheduleCheck["tableDifferences"]} */
+  let answeredDifferences = [];
 
   function discard() {
     latestRequest += 1;
@@ -184,11 +227,12 @@ export function scheduleImport(shell, target) {
   /** @param {ScheduleUpload} upload @param {ScheduleCheck} check */
   function show(upload, check) {
     const [{ lines, newHalls, ignored, faults }, { answers = {} }] = [check, upload];
-    const errors = faults.filter(({ cause }) => cause !== "sold-showing");
+    const errors = faults.filter(({ cause }) => cause !== "which-purpose" && !SHOWING_CAUSES.includes(cause));
+    const { length: undecidedCount } = lines.filter(({ isOpenQuestion }) => isOpenQuestion);
     const answer = (/** @type {import("../plans/file-errors.js").Answers} */ all) =>
       preview({ ...upload, answers: all });
-    /** @type {import("./booked-showings.js").Decide} */
-    const decide = (id, decision) => answer(withDecision(latestUpload.answers ?? {}, id, decision));
+    /** @type {import("./showing-questions.js").Decide} */
+    const decide = (ids, decision) => answer(withDecision(latestUpload.answers ?? {}, ids, decision));
     /** @type {(option: string, value: string) => import("./sale-summary.js").Choice} */
     const choice = (option, value) => ({
       isOn: Boolean(answers[option]),
@@ -198,9 +242,10 @@ export function scheduleImport(shell, target) {
     const remedy = ({ kind }, showings) =>
       kind === "after-sale-end" && target.extension(showings, () => preview(latestUpload));
     const purpose = purposeOf(answers);
-    const needsPurpose = check.tableDifferences.length > 0 && !purpose;
+    const differences = purpose && check.tableDifferences.length === 0 ? answeredDifferences : check.tableDifferences;
+    const needsPurpose = differences.length > 0 && !purpose;
     const choosePurpose = (/** @type {import("../prices/table-purpose.js").Purpose} */ chosen) => {
-      answeredDifferences = JSON.stringify(check.tableDifferences);
+      if (!check.isOneOff) answeredDifferences = check.tableDifferences;
       return preview(withPurpose(latestUpload, chosen));
     };
     const isRefused = errors.some(({ candidates, cause }) => !candidates && LAYOUT_CAUSES.includes(cause));
@@ -208,37 +253,35 @@ export function scheduleImport(shell, target) {
       "div",
       {},
       encodingNotice([[upload.name, check.encoding]], answers, answer),
-      bookedShowings(lines, answers, target.zone, decide),
+      showingQuestions(lines, answers, target.zone, decide),
       errors.length > 0 && html("div", { role: "alert" }, scheduleErrorList(upload, errors, answer)),
       isRefused && html("p", {}, messages.tryTemplate),
       removalCheckbox(target, lines, choice("remove_omitted", "true")),
-      target.remedies?.(check, () => preview(latestUpload)),
+      restoringCheckbox(lines, choice("staff_changes", "overwrite")),
+      target.remedies?.(check, ({ hasNewTable } = {}) =>
+        preview(hasNewTable ? withPurpose(latestUpload) : latestUpload),
+      ),
+      differences.length > 0 &&
+        purposeQuestion(differences, { chosen: purpose, choose: choosePurpose, hints: messages.purposeHints }),
       errors.length === 0 && [
-        check.tableDifferences.length > 0 &&
-          purposeQuestion(check.tableDifferences, {
-            chosen: purpose,
-            choose: choosePurpose,
-            hints: messages.purposeHints,
-          }),
         schedulePreview(target, lines, {
-          summary: saleSummary(lines.filter(isImported), {
-            // Without an answer, these are only the server's guess.
+          summary: saleSummary(needsPurpose ? [] : lines.filter(isImported), {
             changes: needsPurpose ? [] : check.standardChanges,
           }),
-          hasRequests: check.requests.length > 0,
+          otherSaving: otherSaving(target, check),
           facts: [
             [messages.newHalls, shortList(newHalls.map(({ name, venue }) => showingPlace({ venue, hall: name })))],
             [messages.ignored, ignoredText(ignored)],
           ],
           warnings: warningElements(check.warnings, check.showings, remedy),
-          notes: [...importWarnings(lines, target.zone), ...noteElements(check.notes)],
+          notes: importWarnings(lines, target.zone),
           confirm: messages.importShowings,
           apply: () => apply(check),
           discard,
-          reinstate: (id) => decide(id, "change_showings"),
+          reinstate: (id) => decide([id], "change_showings"),
           undecided:
-            faults.length > 0
-              ? messages.undecided(units.showings(faults.length))
+            undecidedCount > 0
+              ? messages.undecided(units.showings(undecidedCount))
               : needsPurpose && messages.purposeMissing,
         }),
         Object.keys(answers).length > 0 &&
@@ -261,10 +304,11 @@ export function scheduleImport(shell, target) {
     const check = await checkSchedule(shell, target, upload);
     if (request !== latestRequest) return;
 
-    // An answer is about the amounts that staff saw, so another table needs a new one. A file with errors has no
-    // differences to compare yet.
+    // An answer is about the amounts that staff saw. A file with errors may have no differences to compare yet, and an
+    // event's table is read without the hall's prices, which changes its differences.
+    const isComparable = !check.isOneOff && (check.faults.length === 0 || check.tableDifferences.length > 0);
     const isAnswerOutdated =
-      check.faults.length === 0 && JSON.stringify(check.tableDifferences) !== answeredDifferences;
+      isComparable && JSON.stringify(check.tableDifferences) !== JSON.stringify(answeredDifferences);
     if (purposeOf(upload.answers) && isAnswerOutdated) await preview(withPurpose(upload));
     else show(upload, check);
   }

@@ -1,8 +1,8 @@
 // @ts-check
 // Shows what an import or a copy would do to an opening's showings, with the button that does it.
 
-import { salesText } from "./booked-showings.js";
-import { differences, priceDifference, priceText } from "./differences.js";
+import { salesText } from "./showing-questions.js";
+import { differences, priceDifference, priceText, proposedDifferences } from "./differences.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
 import { button, definitionList, html, table } from "../widgets/markup.js";
@@ -14,11 +14,11 @@ import { units } from "../localization/messages/units.messages.js";
 
 /**
  * @typedef {import("../widgets/markup.js").Content} Content
- * @typedef {Pick<import("../shell/shell.js").Showing, "showing" | "title" | "titles" | "starts_at" | "ends_at" | "time_zone" | "plan" | "hall" | "venue" | "region" | "prices" | "cancelled" | "venue_name" | "hall_name" | "shares_hall" | "sale_ended"> & {band?: string}} ScheduledShowing
+ * @typedef {Pick<import("../shell/shell.js").Showing, "showing" | "title" | "titles" | "starts_at" | "ends_at" | "time_zone" | "plan" | "hall" | "venue" | "region" | "prices" | "cancelled" | "venue_name" | "hall_name" | "shares_hall" | "sale_ended"> & import("./known-films.js").FilmDetails & {band?: string, price_basis?: import("../prices/fares.js").PriceBasis | null, import_mark?: string}} ScheduledShowing
  * @typedef {{plan: string, name: string, venue?: string}} NewHall
  *
  * @typedef {import("../prices/fares.js").Prices} Prices
- * @typedef {NewHall & {venue_name?: string, hall_name?: string, categories?: string[], prices?: Prices, bands?: Record<string, Prices>, remembered_bands?: string[], stated?: import("./stated-halls.js").StatedHall}} ProgrammeHall
+ * @typedef {NewHall & {venue_name?: string, hall_name?: string, categories?: string[], prices?: Prices, bands?: Record<string, Prices>, remembered_bands?: string[], price_group?: import("../prices/price-table.js").PriceGroup, stated?: import("./stated-halls.js").StatedHall}} ProgrammeHall
  * @typedef {ProgrammeHall & {isDraft: boolean, blocks: import("./stated-halls.js").Block[], later?: import("./stated-halls.js").LaterPrices[], origin?: string, inherited?: Prices}} PricedHall
  *   `origin` is the opening whose standard prices a draft's hall has. `inherited` has those that a price table omits.
  *
@@ -35,12 +35,18 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {ScheduledShowing} showing As it would be afterwards
  * @property {(keyof typeof messages.fields)[]} [fields] The fields that change
  * @property {ScheduledShowing} [before] The showing as it is now
- * @property {ScheduledShowing} [proposed] The file's film and times, if they need a decision because seats are sold
+ * @property {ScheduledShowing} [proposed] The showing as the file has it, if seats are sold or staff have changed it
  * @property {{bookings: number, seats: number}} [sales] Set if seats are booked or held
+ * @property {boolean} [isOpenQuestion] Set if staff have yet to decide between the showing and `proposed`
+ * @property {boolean} [isStaffChanged] Set if that is because they have changed the showing
  * @property {boolean} [keeps_own_prices] Set if the showing does not get the price table's standard prices
  * @property {PricedHall} [hall]
+ * @property {PricedHall} [beforeHall]
+ * @property {PricedHall} [proposedHall] Differs from `beforeHall` if staff have moved the showing
  * @property {ScheduledShowing} [original] The showing that this one is a copy of
  * @property {string} [local] The wall-clock time of a copy, if the clocks skip it
+ *
+ * @typedef {(change?: {hasNewTable?: boolean}) => unknown} CheckAgain
  *
  * @typedef {object} ScheduleTarget A draft or a published opening
  * @property {string} opening Its id
@@ -48,13 +54,14 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {boolean} isDraft
  * @property {(showing: ScheduledShowing) => string} hallOf Identifies the room that a showing occupies
  * @property {(halls: ProgrammeHall[]) => PricedHall[]} priced Adds what the preview shows of the described halls
- * @property {() => Promise<{programme: Programme, zone?: string}>} describe
- *   The `programme` for `POST /v1/schedule-checks`, and the time zone of the file's times unless each hall has its own
+ * @property {(isOneOff?: boolean) => Promise<{programme: Programme, zone?: string}>} describe
+ *   The `programme` for `POST /v1/schedule-checks`, and the time zone of the file's times unless each hall has its own.
+ *   `isOneOff` says whether a price table is an event's
  * @property {(plan: {lines: ScheduleLine[], newHalls?: NewHall[], isOneOff?: boolean, standardChanges?: import("./sale-summary.js").StandardChange[], requests: import("./programme-checks.js").PlannedRequest[]}) => boolean | Promise<boolean>} apply
  *   Returns whether everything was saved
  * @property {(later: ScheduledShowing[], checkAgain: () => unknown) => import("../widgets/markup.js").Child} extension
  *   The button that extends the sale to include the `later` showings
- * @property {(check: import("./schedule-import.js").ScheduleCheck, checkAgain: () => unknown) => Content} [remedies]
+ * @property {(check: import("./schedule-import.js").ScheduleCheck, checkAgain: CheckAgain) => Content} [remedies]
  *   Form controls with which staff add the halls and prices that the schedule file uses but the opening lacks
  * @property {() => void} [reset] Forgets the halls that were supplied for the previous file
  */
@@ -69,6 +76,7 @@ const CHANGES = [
   "removed",
   "changed",
   "sold",
+  "edited",
   "skipped",
   "cancelled",
   "kept",
@@ -95,6 +103,7 @@ function details(line, zone) {
     ...(change === "changed" && before
       ? [...differences(before, showing, zone), ...priceDifference(before, showing, hall)]
       : []),
+    ...(change === "edited" && !line.isOpenQuestion ? proposedDifferences(line, zone).map(messages.inFile) : []),
     change === "new" && priceText(showing, hall),
     line.keeps_own_prices && messages.keepsOwnPrices(priceText(showing, hall)),
   ].map((text) => text && html("small", {}, text));
@@ -111,6 +120,10 @@ function row(line, target, reinstate) {
     [
       html("div", {}, changeName(change, target)),
       ...details(line, zone),
+      change === "edited" &&
+        !line.isOpenQuestion &&
+        reinstate &&
+        button(messages.restoreFromFile, () => reinstate(showing.showing), { name: "restore-from-file" }),
       change === "cancelled" &&
         reinstate &&
         button(messages.reinstate, () => reinstate(showing.showing), { name: "reinstate" }),
@@ -173,7 +186,7 @@ function overview(showings, zone) {
  * @param {ScheduleLine[]} lines
  * @param {object} options
  * @param {HTMLElement} options.summary
- * @param {boolean} [options.hasRequests] True if there is something to save, even if no showing changes
+ * @param {string | false} [options.otherSaving] The button's label if there is something to save although no showing changes
  * @param {Content[][]} [options.facts]
  * @param {HTMLElement[]} options.warnings
  * @param {HTMLElement[]} options.notes Unlike warnings, they do not question the action
@@ -186,7 +199,7 @@ function overview(showings, zone) {
 export function schedulePreview(
   target,
   lines,
-  { summary, hasRequests = false, facts = [], warnings, notes, confirm, apply, discard, reinstate, undecided },
+  { summary, otherSaving, facts = [], warnings, notes, confirm, apply, discard, reinstate, undecided },
 ) {
   const byChange = groupBy(lines, ({ change }) => change);
   const present = CHANGES.filter((change) => byChange.has(change));
@@ -196,17 +209,31 @@ export function schedulePreview(
     .filter((line) => line.change !== "unchanged" || line.keeps_own_prices)
     .sort((a, b) => Number(!a.sales) - Number(!b.sales));
   const repriced = changes.filter(({ fields = [] }) => fields.includes("prices") || fields.includes("band"));
-  const canApply = changes.length > 0 || hasRequests;
-  const action = changes.length > 0 ? confirm(units.showings(changes.length)) : messages.saveHalls;
+  const canApply = changes.length > 0 || Boolean(otherSaving);
+  const action = changes.length > 0 ? confirm(units.showings(changes.length)) : otherSaving || "";
   const incoming = changes.filter(({ change }) => change !== "removed").map(({ showing }) => showing);
+
+  const applyButton = button(warnings.length > 0 ? messages.anyway(action) : action, apply, {
+    class: warnings.length === 0 && "main",
+    name: "apply-schedule",
+  });
+  const obstacle = html("p", { class: "fault" });
+  function showObstacle() {
+    const hasOpenWarning = warnings.some((warning) => warning.querySelector(":invalid"));
+    obstacle.textContent = undecided || (canApply && hasOpenWarning ? messages.pricesUnconfirmed : "");
+    obstacle.hidden = !obstacle.textContent;
+    applyButton.disabled = !obstacle.hidden;
+  }
+  showObstacle();
+
   return html(
     "div",
-    { class: "step schedule-preview" },
+    { class: "step schedule-preview", onchange: showObstacle },
     summary,
     html(
       "p",
       { role: "status" },
-      html("b", {}, !canApply && `${messages.nothingToChange} `),
+      html("b", {}, !canApply && !undecided && `${messages.nothingToChange} `),
       present
         .map((change) => `${changeName(change, target)}: ${number(byChange.get(change)?.length ?? 0)}`)
         .join(" · "),
@@ -216,16 +243,11 @@ export function schedulePreview(
     repriced.length > 0 && html("p", {}, html("b", {}, messages.repriced(units.showings(repriced.length)))),
     notes,
     warnings.length > 0 && [html("h3", { class: "alarm" }, messages.warningsTitle), ...warnings],
-    undecided && html("p", { class: "fault" }, undecided),
+    obstacle,
     html(
       "p",
       { class: "acts" },
-      canApply &&
-        button(warnings.length > 0 ? messages.anyway(action) : action, apply, {
-          class: warnings.length === 0 && "main",
-          name: "apply-schedule",
-          disabled: Boolean(undecided),
-        }),
+      canApply && applyButton,
       button(canApply ? messages.cancel : messages.close, discard, { name: "discard-schedule" }),
     ),
   );

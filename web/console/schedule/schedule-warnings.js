@@ -1,7 +1,10 @@
 // @ts-check
-// Shows the server's warnings and notes about new showings, and asks whether to go on despite the warnings.
+// Shows the server's warnings about new showings, and asks whether to go on. Each warning about prices needs its own answer.
 
+import { allAmounts, changedAmounts } from "../prices/price-texts.js";
+import { amountsByHalls } from "../prices/table-purpose.js";
 import { confirmDialog } from "../widgets/dialogs.js";
+import { shortList } from "../widgets/long-lists.js";
 import { html } from "../widgets/markup.js";
 import { formatDateTime, showingName } from "../localization/localization.js";
 import { overlapLines } from "../localization/overlap-text.js";
@@ -9,8 +12,10 @@ import { messages } from "./messages/schedule.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
 /**
- * @typedef {{standard: string, other: string}} PriceDoubt
- * @typedef {{kind: string, message: string, showings: string[], band?: string, similar_band?: string, doubt?: PriceDoubt, amounts?: string}} Warning
+ * @typedef {Record<"standard" | "other", import("../prices/fares.js").Prices | string>} PriceDoubt
+ *   A draft that an earlier release saved has texts
+ * @typedef {import("../prices/table-purpose.js").TableDifference} Difference
+ * @typedef {{kind: string, message: string, showings: string[], is_about_prices?: boolean, band?: string, similar_band?: string, doubt?: PriceDoubt, differences?: Difference[]}} Warning
  * @typedef {import("./schedule-preview.js").ScheduledShowing} ScheduledShowing
  * @typedef {(warning: Warning, showings: ScheduledShowing[]) => import("../widgets/markup.js").Child} Remedy
  */
@@ -18,11 +23,15 @@ import { units } from "../localization/messages/units.messages.js";
 const MAX_NAMED_SHOWINGS = 3;
 
 /** @param {PriceDoubt} doubt */
-export const doubtText = ({ standard, other }) => messages.unusedStandard(standard, other);
+export function doubtText({ standard, other }) {
+  const text = (/** @type {PriceDoubt["other"]} */ prices) =>
+    typeof prices === "string" ? prices : shortList(allAmounts(prices)) || "–";
+  return messages.unusedStandard(text(standard), text(other));
+}
 
 /** @param {Warning} warning */
 export function warningText(warning) {
-  const { kind, message, showings, band = "", doubt, amounts = "" } = warning;
+  const { kind, message, showings, band = "", doubt } = warning;
   const count = units.showings(showings.length);
   switch (kind) {
     case "after-sale-end":
@@ -31,10 +40,10 @@ export function warningText(warning) {
       return doubt ? `${messages.uncertainPrices(count)} ${doubtText(doubt)}` : message;
     case "outdated-table":
       return messages.outdatedTable;
-    case "shared-band":
-      return messages.sharedBand(band, amounts);
+    case "mixed-standards":
+      return messages.mixedStandards;
     case "mistyped-band":
-      return messages.mistypedBand(band, warning.similar_band ?? "", amounts);
+      return messages.mistypedBand(band, warning.similar_band ?? "");
     case "outdated-band":
       return messages.outdatedBand(band, count);
     case "lower-prices":
@@ -52,6 +61,12 @@ function showingsOf(warning, known) {
   return warning.showings.flatMap((id) => byId.get(id) ?? []);
 }
 
+/** @param {Warning} warning */
+function priceConfirmation({ kind }) {
+  const checkbox = html("input", { type: "checkbox", name: "confirm-warning", required: true });
+  return html("label", { class: "tick" }, checkbox, messages.priceConfirmations[kind] ?? messages.pricesAreRight);
+}
+
 /** @param {Warning[]} warnings @param {ScheduledShowing[]} known Includes the showings that they name
  * @param {Remedy} [remedy] */
 export const warningElements = (warnings, known, remedy) =>
@@ -66,18 +81,14 @@ export const warningElements = (warnings, known, remedy) =>
       "div",
       { "data-warning": warning.kind },
       html("p", {}, html("b", {}, warningText(warning))),
+      amountsByHalls(warning.differences ?? [], ({ before, after }) => changedAmounts(before, after)).map(
+        ({ places, amounts }) => html("p", {}, `${places}: ${amounts}`),
+      ),
       names.map((name) => html("p", {}, html("small", {}, name))),
       control && html("p", { class: "offer" }, control),
+      warning.is_about_prices && priceConfirmation(warning),
     );
   });
-
-/** The notes of a check, which never stop an action. Those about a price table's guessed purpose are left out, because
- * the console asks instead.
- * @param {Warning[]} [notes] */
-export const noteElements = (notes = []) =>
-  notes
-    .filter(({ kind }) => kind !== "new-standard" && kind !== "one-off-prices")
-    .map((note) => html("p", { "data-note": note.kind }, warningText(note)));
 
 /** Asks in a dialog about the warnings that the user has not seen.
  * @param {Warning[]} warnings @param {ScheduledShowing[]} known @param {Warning[]} [seen] */
@@ -87,7 +98,14 @@ export async function acceptsWarnings(warnings, known, seen = []) {
 
   return confirmDialog({
     title: messages.warningsTitle,
-    lines: warningElements(open, known),
+    lines: warningElements(
+      open.filter((it) => !it.is_about_prices),
+      known,
+    ),
+    fields: warningElements(
+      open.filter((it) => it.is_about_prices),
+      known,
+    ),
     no: messages.cancel,
     yes: messages.continueAnyway,
   });

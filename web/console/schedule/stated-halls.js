@@ -29,6 +29,7 @@ import { showingPlace } from "../../shared/showing-name.js";
  * @property {boolean} [is_spare] Set if nothing says where the plan is used
  * @property {{prices: Prices, source: "plan" | "change" | "repricing", former: Prices[], later?: LaterPrices[]}} standard
  * @property {Block[]} blocks
+ * @property {Record<string, string>} [import_marks] By showing. Only the server reads them
  */
 
 /** @param {import("../shell/opening-client.js").OpeningClient} opening @returns {Promise<StatedHall[]>} */
@@ -40,6 +41,10 @@ export function hallFinder(halls) {
   const byPlan = groupBy(halls, ({ plan }) => plan);
   return ({ plan, venue }) => byPlan.get(plan)?.find((hall) => isSameVenue(hall.venue, venue)) ?? byPlan.get(plan)?.[0];
 }
+
+/** A hall's standard prices on a business day that is not past. @param {StatedHall} hall @param {string} day */
+export const standardOn = ({ standard }, day) =>
+  standard.later?.findLast(({ from }) => from <= day)?.prices ?? standard.prices;
 
 /** @param {Place & {name: string, venue_name?: string, hall_name?: string}} hall */
 export const placeName = (hall) => showingPlace({ ...hall, hall: hall.name }) || hall.plan;

@@ -85,9 +85,9 @@ const priceTable = (amount) =>
 
 /** Opens the import of a new opening, with a morning and an evening in Hall 1 unless `showings` says otherwise.
  * @param {string} opening @param {number} amount @param {Parameters<typeof chooseSchedule>[1]} [showings] */
-async function importWithTable(opening, amount, showings = MORNING_AND_EVENING) {
+async function importWithTable(opening, amount, showings = MORNING_AND_EVENING, locale = "en-US") {
   await publishWeek(opening);
-  const context = await newContext(browser, DESKTOP);
+  const context = await newContext(browser, { ...DESKTOP, locale });
   const page = await openConsole(context, service, { screen: "programme", opening });
   await chooseSchedule(page, showings);
   await page.setInputFiles("[name=band-prices]", priceTable(amount));
@@ -131,10 +131,27 @@ async function fillInNextOpening(page, id) {
   await goToStep(page, "hall");
 }
 
+/** Publishes a week, and takes the draft after it to its prices.
+ * @param {string} last @param {string} next @param {Parameters<typeof chooseSchedule>[1]} showings */
+async function draftAfter(last, next, showings) {
+  await publishWeek(last);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "new-opening", opening: last });
+  await page.click("[name=next-opening]");
+  await page.waitForSelector("[name=next-opening]", { state: "detached" });
+  await fillInNextOpening(page, next);
+  await chooseSchedule(page, showings);
+  await applySchedule(page);
+  await goToStep(page, "prices");
+  return { context, page };
+}
+
+/** @param {{effective_prices: {ticket_types: {name: string}[]}}} showing */
+const typeNames = ({ effective_prices: prices }) => prices.ticket_types.map(({ name }) => name);
+
 const OUTCOMES = {
   new_standard: { morning: 9_000, evening: 40_000, standard: 40_000 },
   one_off_prices: { morning: 9_000, evening: 40_000, standard: 14_000 },
-  bands_only: { morning: 9_000, evening: 14_000, standard: 14_000 },
 };
 
 for (const [purpose, expected] of Object.entries(OUTCOMES)) {
@@ -155,16 +172,7 @@ for (const [purpose, expected] of Object.entries(OUTCOMES)) {
   });
 
   test(`the next opening's draft asks what a differing table is for, and follows "${name}"`, async () => {
-    await publishWeek(`last-${name}`);
-    const context = await newContext(browser, DESKTOP);
-    const page = await openConsole(context, service, { screen: "new-opening", opening: `last-${name}` });
-    await page.click("[name=next-opening]");
-    await page.waitForSelector("[name=next-opening]", { state: "detached" });
-    await fillInNextOpening(page, `next-${name}`);
-    await chooseSchedule(page, MORNING_AND_EVENING);
-    await applySchedule(page);
-    await goToStep(page, "prices");
-
+    const { context, page } = await draftAfter(`last-${name}`, `next-${name}`, MORNING_AND_EVENING);
     await page.setInputFiles("[data-hall=hall] [name=prices]", priceTable(40_000));
     await waitForText(page, "dialog .table-purpose", /₩14,000 → ₩40,000/);
     await page.click("dialog [value=yes]");
@@ -176,6 +184,11 @@ for (const [purpose, expected] of Object.entries(OUTCOMES)) {
 
     await publishDraft(page);
     assert.deepEqual(await pricesIn(`next-${name}`), expected);
+    const evening = await pollOpening(service, `next-${name}`, "/showings/hall-0617-1900");
+    assert.deepEqual(
+      [evening.price_basis, typeNames(evening)],
+      purpose === "new_standard" ? ["standard", ["Adult", "Youth"]] : ["own", ["Adult"]],
+    );
     await closeContexts(context);
   });
 }
@@ -193,34 +206,103 @@ test("a table with the hall's standard prices needs no answer, and each other ta
   await closeContexts(context);
 });
 
-test("a concert's table with one price column names the youth price that it inherits", async () => {
-  const { context, page } = await importWithTable("concert", 40_000);
-  await answer(page, "one_off_prices");
-
+test("a concert's table with one price column sells no youth ticket, and must price every category", async () => {
+  const { context, page } = await importWithTable("concert", 40_000, [["Hall 1", "19:00"]]);
+  await answer(page, "new_standard");
   await waitForText(page, "[data-note=inherited-prices]", /Hall 1: Front Youth ₩11,000; Standard Youth ₩11,000\./);
-  await waitForText(page, "[data-summary=prices]", "the hall’s standard where the table has no price");
+
+  const upload = (/** @type {string[]} */ categories) =>
+    page.setInputFiles(
+      "[name=band-prices]",
+      csvFile("concert.csv", [["Category", "Price"], ...categories.map((category) => [category, 50_000])]),
+    );
+  await upload(["Front"]);
+  await waitForText(page, ".table-purpose", "₩50,000");
+  await answer(page, "one_off_prices");
+  await waitForText(page, ".schedule-result > [role=alert]", /must cover every seat.*Standard/);
+
+  await upload(["Front", "Standard"]);
+  await page.waitForSelector(".table-purpose:not(:has(:checked))");
+  await answer(page, "one_off_prices");
   await assertAccessibleFullPage(page, "table-purpose");
   await assertAccessibleFullPage(page, "table-purpose-phone", PHONE_WIDTH);
+  await applySchedule(page);
+
+  const concert = await pollOpening(service, "concert", "/showings/hall-0617-1900");
+  assert.deepEqual([concert.price_basis, typeNames(concert)], ["own", ["Adult"]]);
   await closeContexts(context);
 });
 
-test("only the bands of a weekly table leave a premium hall its prices, and a shared band is a warning", async () => {
-  const { context, page } = await importWithTable("premium", 14_000, [
-    ...MORNING_AND_EVENING,
-    ["IMAX", "09:00", "Morning"],
-    ["IMAX", "19:00"],
+/** @type {Parameters<typeof chooseSchedule>[1]} */
+const IN_BOTH_HALLS = [...MORNING_AND_EVENING, ["IMAX", "09:00", "Morning"], ["IMAX", "19:00"]];
+
+/** The weekly table, with rows of its own for the hall `premium`. @param {string} premium */
+const tableNaming = (premium) =>
+  csvFile("chain.csv", [
+    ["Hall", "Band", "Category", "Price"],
+    ...["Front", "Standard"].flatMap((category) => [
+      ["", "", category, 14_000],
+      ["", "Morning", category, 9_000],
+      [premium, "", category, 20_000],
+      [premium, "Morning", category, 16_000],
+    ]),
   ]);
+
+/** Checks what `IN_BOTH_HALLS` cost by `tableNaming("IMAX")`. @param {string} opening */
+async function assertPremiumKept(opening) {
+  assert.deepEqual(await pricesIn(opening), { morning: 9_000, evening: 14_000, standard: 14_000 });
+  const { effective_prices: prices, price_basis: basis } = await pollOpening(
+    service,
+    opening,
+    "/showings/imax-0617-0900",
+  );
+  assert.deepEqual([prices.category_prices, basis], [everywhere(16_000), { band: "Morning" }]);
+}
+
+test("a band does not reach a premium hall, until the table has rows for that hall", async () => {
+  const { context, page } = await importWithTable("premium", 14_000, IN_BOTH_HALLS);
   await waitForText(page, ".table-purpose", /IMAX: .*₩20,000 → ₩14,000/);
   await answer(page, "bands_only");
+  await waitForText(
+    page,
+    ".schedule-result > [role=alert]",
+    /“Morning” was written for other standard prices than .*IMAX/,
+  );
+  assert.equal(await page.locator("[name=apply-schedule]").count(), 0);
+  await assertAccessibleFullPage(page, "band-for-other-standard");
 
-  await waitForText(page, "[data-summary=prices] li", /₩20,000.*from the hall’s plan.*IMAX/);
-  await waitForText(page, "[data-warning=shared-band]", "“Morning” is used in halls with different standard prices");
+  await page.setInputFiles("[name=band-prices]", tableNaming("IMAX"));
+  await page.waitForSelector(".table-purpose", { state: "detached" });
+  await applySchedule(page);
+  await assertPremiumKept("premium");
   await closeContexts(context);
 });
 
-test("a band that is mistyped in one row of the table is a warning below the showings", async () => {
-  const { context, page } = await importWithTable("mistyped", 14_000);
-  await waitForText(page, "[data-summary=prices]", "₩9,000");
+test("in a draft, a band does not reach a premium hall either, and one table prices the halls that it names", async () => {
+  const { context, page } = await draftAfter("last-premium", "next-premium", IN_BOTH_HALLS);
+  await page.setInputFiles("[data-hall=imax] [name=prices]", priceTable(14_000));
+  await page.check("dialog [name=table-purpose][value=bands_only]");
+  await confirmDialog(page);
+  await waitForText(page, "dialog", /written for other standard prices.*IMAX/);
+  await page.click("dialog [value=no]");
+
+  await page.setInputFiles("[data-hall=hall] [name=prices]", tableNaming("IMAX"));
+  await page.waitForSelector("[data-hall=imax] [name=band-amount][value='16000']");
+  await publishDraft(page);
+  await assertPremiumKept("next-premium");
+
+  // The draft's marks were published too, so the same file leaves a later change alone.
+  const { as_of: asOf } = await service.operate("PATCH", "next-premium/showings/hall-0617-1900", { title: "Gala" });
+  await pollOpening(service, "next-premium", `/halls?after=${asOf}`);
+  await goToScreen(page, "programme");
+  await chooseSchedule(page, IN_BOTH_HALLS);
+  await waitForText(page, ".schedule-preview", /Nothing to change\. Changed by staff, kept: 1 · Unchanged: 3/);
+  await closeContexts(context);
+});
+
+test("a band that is mistyped in one row of the table stops the import until staff confirm it", async () => {
+  const { context, page } = await importWithTable("mistyped", 14_000, MORNING_AND_EVENING, "ko-KR");
+  await waitForText(page, "[data-summary=prices]", "9,000원");
 
   const rows = [
     ["Band", "Category", "Price"],
@@ -230,7 +312,15 @@ test("a band that is mistyped in one row of the table is a warning below the sho
     ["Mornign", "Front", 10_000],
   ];
   await page.setInputFiles("[name=band-prices]", csvFile("prices.csv", rows));
-  await waitForText(page, ".schedule-lines ~ [data-warning=mistyped-band]", /“Morning” lacks .*“Mornign” has .*Front/);
+  await waitForText(
+    page,
+    ".schedule-lines ~ [data-warning=mistyped-band]",
+    /Mornign 요금대.*Front.* 14,000원 → 10,000원/,
+  );
+  assert.ok(await page.isDisabled("[name=apply-schedule]"));
+  await assertAccessibleFullPage(page, "price-warning-phone", PHONE_WIDTH);
+  await page.check("[name=confirm-warning]");
+  await applySchedule(page);
   await closeContexts(context);
 });
 

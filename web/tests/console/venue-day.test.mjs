@@ -12,6 +12,7 @@ import {
   createApiKey,
   goToScreen,
   inHours,
+  krw,
   newContext,
   openConsole,
   scanAtDoor,
@@ -263,7 +264,7 @@ test("a seat that broke after the concert was published is off sale in an added 
   await closeContexts(context);
 });
 
-test("staff choose the prices of a film that has special ones, and confirm a start in the past", async () => {
+test("staff choose the prices of a film that has special ones, keep them on another day, and confirm a start in the past", async () => {
   const prices = { category_prices: { Standard: CONCERT_PRICE } };
   const seogwipo = { venue: "Seogwipo" };
   await publishOpening(service, "seogwipo-w1", [
@@ -276,14 +277,47 @@ test("staff choose the prices of a film that has special ones, and confirm a sta
   await describeShowing(page, { film: "Paper Moons", hall: "Hall 1", start: "15:00" });
   await page.selectOption("#add-showing [name=film]", "Tosca");
   await page.waitForSelector("#add-showing [name=prices]:invalid");
+  await page.selectOption("#add-showing [name=prices]", "model");
+  await page.fill("#add-showing [name=amount-Standard]", "27000");
   await page.fill("#add-showing [name=date]", dayInSeoul(-2));
   await page.dispatchEvent("#add-showing [name=date]", "change");
-  await page.selectOption("#add-showing [name=prices]", "model");
   await page.click("#add-showing [name=add]");
   await waitForText(page, "dialog", "has already passed");
   await confirmDialog(page);
 
   const added = await addedShowing(service, "seogwipo-w1", inSeoul(dayInSeoul(-2), "15:00"));
-  assert.deepEqual(added.categoryPrices, { Standard: CONCERT_PRICE });
+  assert.deepEqual([added.categoryPrices, added.price_basis], [{ Standard: krw(27_000) }, "own"]);
+  await closeContexts(context);
+});
+
+test("a manager who adds the national concert is asked about its price, and told which opening sells it", async () => {
+  const details = { film_code: "20370001", age_rating: "12", distributor: "Aurora" };
+  const concert = showingOf("seoul", "Encore", "h1", inSeoul(DAY, "19:00"), { venue: "Seoul", ...details });
+  await publishOpening(service, "national-encore", [{ ...concert, titles: { ko: "앙코르" } }], {
+    price: CONCERT_PRICE,
+  });
+
+  const context = await newContext(browser, PHONE);
+  const page = await openJejusDay(context, await createApiKey(service, "jeju-programmer", "operator", ["jeju-"]));
+  await page.click("[name=add-showing]");
+  await page.selectOption("#add-showing [name=film]", "");
+  await page.fill("#add-showing [name=title]", "앙코르");
+  await page.fill("#add-showing [name=start]", "16:00");
+  await page.selectOption("#add-showing [name=hall]", "Hall 2");
+  await waitForText(page, ".other-sale", /national-encore.*30,000원.*14,000원.*jeju-w1/);
+  await page.waitForSelector("#add-showing [name=prices]:invalid");
+  await assertAccessibleFullPage(page, "add-concert-phone");
+
+  await page.selectOption("#add-showing [name=prices]", "model");
+  await page.click("#add-showing [name=add]");
+  await waitForText(page, "#answer", "jeju-w1");
+  const added = await addedShowing(service, "jeju-w1", inSeoul(DAY, "16:00"));
+  assert.partialDeepStrictEqual(added, {
+    ...details,
+    title: "Encore",
+    ends_at: inSeoul(DAY, "18:00").replace(".000", ""),
+    categoryPrices: { Standard: CONCERT_PRICE },
+    price_basis: "own",
+  });
   await closeContexts(context);
 });

@@ -48,9 +48,9 @@ export const en = {
   newStandardHint: "For a rise or a cut. Showings without a band get the table’s prices, as does the next opening.",
   /** @param {string} showings @param {string} band */
   oneOffHint: (showings, band) =>
-    `For a special event. Showings that have no band now (${showings}) get the table’s prices, as the band “${band}”. The hall’s standard stays.`,
+    `For a special event. Showings that have no band now (${showings}) get the table’s prices, as the band “${band}”. Only the table’s ticket types are sold, and the hall’s standard stays.`,
   bandsOnlyHint:
-    "Showings without a band keep the hall’s standard. Check the table’s bands, which may be out of date or meant for another hall.",
+    "Showings without a band keep the hall’s standard. Bands apply only in halls that have the table’s standard prices.",
   cancel: "Cancel",
   usePriceTable: "Use the table",
 
@@ -65,4 +65,8 @@ export const en = {
   startingBefore: "Starting before",
   assignBand: "Apply this band",
   assignBandHint: "With no day selected, every day counts. Showings before 05:00 belong to the day before.",
+  bandsNotUsedTitle: "Some halls did not get the table’s bands",
+  /** @param {string} halls */
+  bandsNotUsed: (halls) =>
+    `The bands were written for other standard prices than these halls have on their showings’ days: ${halls}. Give them their own rows in a Hall column, or type their bands.`,
 };

@@ -9,6 +9,8 @@ export const en = {
     "invalid-text":
       "this is not valid {0}. Choose another encoding, or save the file as UTF-8, in Excel as “CSV UTF-8”.",
     "json-not-unicode": "this JSON is neither UTF-8 nor UTF-16 with a byte order mark. Save the file as UTF-8.",
+    "no-rows-for-hall": "no row applies to {0}. Add rows for it, or rows with empty Venue and Hall cells.",
+    "no-standard-rows": "{0} has only bands. Add its standard prices, in rows without a band.",
     "no-currency": "choose the currency",
     "bad-name": "“{0}” is not a valid name. Use up to {1} characters on one line.",
     "ambiguous-amount": "which amount is {0}?",

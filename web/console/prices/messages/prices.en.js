@@ -26,7 +26,7 @@ export const en = {
 
   otherOpeningsTitle: "Change other openings too?",
   otherOpeningsHint:
-    "Ticked halls get the new standard prices, also in their upcoming showings without prices of their own.",
+    "Ticked halls get the new prices, also in their upcoming showings. The others go on selling at the old prices.",
   leaveOtherOpenings: "Leave them as they are",
   changeOtherOpenings: "Change the ticked halls",
   /** @param {string} opening */
@@ -38,5 +38,37 @@ export const en = {
   purposes: { new_standard: "New standard prices", one_off_prices: "One-off prices", bands_only: "Only its bands" },
   /** @param {string} halls @param {string} amounts */
   inheritedPrices: (halls, amounts) =>
-    `The table omits these prices, so they stay as in ${halls}: ${amounts}. To change one, add it to the table. To stop selling a ticket type, give it a column with a dash.`,
+    `The table omits these prices, so as new standard prices they stay as in ${halls}: ${amounts}. To change one, add it to the table. To stop selling a ticket type, give it a column with a dash.`,
+
+  unusedRowsTitle: "Is a hall’s name mistyped?",
+  /** @param {string} named @param {string} halls */
+  unusedRows: (named, halls) =>
+    `The table has rows for ${named}, but none of these halls has that name. These halls would get its general rows, or their venue’s: ${halls}.`,
+  correctTable: "Cancel, to correct the table",
+  useOtherRows: "Use those rows",
+
+  fromFirstDay: "Make these the hall’s standard prices, from a first day",
+  firstDay: "First day",
+  firstDayInvalid: "Choose a first day that is not in the past",
+  /** @param {string} day */
+  standardEffect: (day) => `From ${day}, the hall’s showings at the standard prices cost:`,
+  beforeFirstDay: "This showing is before the first day, and keeps its prices.",
+  notAtStandard: "This showing has a band or prices of its own, so the new standard does not apply to it.",
+  standardChanges: "Showings that are added later, and the next opening, get these prices too.",
+  /** @param {string} day */
+  standardLastsUntil: (day) => `From ${day}, the standard prices that are already set for that day apply.`,
+  /** @param {string} day */
+  standardTitle: (day) => `Change the standard prices from ${day}?`,
+  /** @param {string} showings */
+  standardReprices: (showings) => `This changes the prices of ${showings}.`,
+  /** @param {string} bands */
+  bandsQuestion: (bands) => `Showings in a band (${bands})`,
+  chooseBandChange: "Choose…",
+  bandChoices: { keep: "Keep their prices", shift: "Change by the same amounts", typed: "Type their new prices" },
+  bandChangeMissing: "Choose what happens to the showings in a band",
+  /** @param {string} band */
+  bandNeedsTyping: (band) =>
+    `The showings in the band ${band} have different prices, or one would fall below zero. Type the band’s new prices.`,
+  /** @param {string} band @param {string} amounts */
+  bandChange: (band, amounts) => `Band “${band}”: ${amounts}`,
 };

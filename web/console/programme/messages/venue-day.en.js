@@ -29,6 +29,7 @@ export const en = {
   addButton: "Add a showing…",
   addTitle: "Add a showing",
   film: "Film",
+  filmsElsewhere: "In other openings",
   otherFilm: "Another film…",
   title: "Title",
   hall: "Hall",
@@ -42,6 +43,11 @@ export const en = {
   standardPrices: "The hall’s standard prices",
   /** @param {string} time @param {string} hall */
   pricesAs: (time, hall) => `As on ${time} in ${hall}`,
+  /** @param {string} opening @param {string} amounts @param {string} standard */
+  otherSalePrices: (opening, amounts, standard) =>
+    `In ${opening}, this film costs ${amounts}. This hall’s standard is ${standard}. Choose which prices apply.`,
+  /** @param {string} opening */
+  willBeSoldIn: (opening) => `This showing will be sold in ${opening}, with that opening’s queue and rules.`,
   otherSeats: "Seats without a category",
   noPrices: "The seats have no prices.",
   /** @param {string} seats */
@@ -51,7 +57,8 @@ export const en = {
   pastTitle: "Add a showing in the past?",
   /** @param {string} start */
   pastStart: (start) => `Its start, ${start}, has already passed.`,
-  showingAdded: "Showing added.",
+  /** @param {string} opening */
+  showingAdded: (opening) => `Showing added. It is sold in ${opening}.`,
   hallsUnavailable: "The venue’s halls and their blocked seats can't be read right now. Please try again.",
   noOpeningOnSale: "Every sale at this venue has ended. Start the next opening to add showings.",
   noHalls: "This venue has no halls yet. Import a schedule, or add a seating plan under Rules.",

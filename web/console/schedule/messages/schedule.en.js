@@ -5,7 +5,7 @@ export const en = {
   importTitle: "Import a schedule",
   scheduleFile: "Schedule (CSV or xlsx)",
   columnsHint:
-    "Columns: Film, Date, and one or several start times. Optional: Hall, End, Venue, Korean title, Format, Band. You see a preview first.",
+    "Columns: Film, Date, and one or several start times. Optional: Hall, End, Venue, Korean title, Format, Band, Film code, Age rating, Distributor. You see a preview first.",
   scheduleTemplate: "Download the schedule as a template",
   priceTemplate: "Download the prices as a template",
   tryTemplate: "If this file’s layout cannot be read, download the template above and fill it in.",
@@ -29,7 +29,7 @@ export const en = {
   copyTo: "To",
   copies: "Copies in a row",
   copyHint:
-    "Copies keep their halls, prices and times on the clock, also if the clocks change. Earlier standard prices become the current ones. Showings before 05:00 belong to the day before.",
+    "Copies keep their halls, prices and times on the clock, also if the clocks change. A showing at the standard prices gets those of its new day. Showings before 05:00 belong to the day before.",
   nothingToCopy: "There are no showings to copy on those dates.",
   /** @param {string} max */
   tooManyShowings: (max) => `An opening has at most ${max} showings. Make fewer copies.`,
@@ -45,6 +45,7 @@ export const en = {
     skipped: "Skipped, as you chose",
     kept: "Not in the file, kept",
     sold: "Has bookings, left as it is",
+    edited: "Changed by staff, kept",
     cancelled: "Stays cancelled",
     past: "Skipped, in the past",
     overlap: "Skipped, the hall is in use",
@@ -55,6 +56,10 @@ export const en = {
     titles: "translated title",
     starts_at: "start",
     ends_at: "end",
+    film_code: "film code",
+    age_rating: "age rating",
+    distributor: "distributor",
+    plan: "hall",
     venue: "venue",
     prices: "prices",
     band: "price band",
@@ -76,7 +81,17 @@ export const en = {
   bookedTitle: "Changes to showings with bookings",
   decisions: { keep_showings: "Leave it as it is", change_showings: "Change it, with its bookings" },
   /** @param {string} showings */
-  undecided: (showings) => `Decide about ${showings} with bookings first.`,
+  undecided: (showings) => `Decide about ${showings} above first.`,
+  staffChangedTitle: "Showings that staff have changed",
+  staffChangedHint: "The file would replace what staff set by hand (now → file).",
+  alsoStaffChanged: "Staff have changed this showing by hand.",
+  staffDecisions: { keep_showings: "Keep what staff set", change_showings: "Use the file" },
+  allStaffDecisions: { keep_showings: "Keep all of them", change_showings: "Use the file for all of them" },
+  /** @param {string} difference */
+  inFile: (difference) => `The file would change ${difference}`,
+  restoreFromFile: "Restore from the file",
+  overwriteStaffChanges: "Restore all showings that staff have changed from the file",
+  rememberFile: "Remember this file for the next import",
   nothingToChange: "Nothing to change.",
   period: "Period",
   timeZone: "Time zone",
@@ -158,18 +173,29 @@ export const en = {
   purposeHints: {
     new_standard:
       "For a rise or a cut. Rows without a band get the table’s prices, as do later showings and the next opening. Halls and showings that the file does not list stay as they are.",
-    one_off_prices: "For a special event. Rows without a band get the table’s prices, and the hall’s standard stays.",
-    bands_only: "Rows without a band get the hall’s standard, which stays. Only the table’s bands are used.",
+    one_off_prices:
+      "For a special event. The table must price every category, and only its ticket types are sold. The hall’s standard stays.",
+    bands_only:
+      "Rows without a band get the hall’s standard, which stays. Bands apply only in halls that have the table’s standard prices.",
   },
   purposeMissing: "First choose what the price table is for.",
-  outdatedTable:
-    "The table’s standard prices are those of none of these halls, so its bands may be out of date or meant for another hall.",
-  /** @param {string} band @param {string} amounts */
-  sharedBand: (band, amounts) =>
-    `The band “${band}” is used in halls with different standard prices (${amounts}). A premium hall needs bands of its own.`,
-  /** @param {string} band @param {string} similar @param {string} amounts */
-  mistypedBand: (band, similar, amounts) =>
-    `The band “${band}” lacks prices that the unused band “${similar}” has (${amounts}), so the standard prices apply. Check the band’s spelling in the price table.`,
+  outdatedTable: "No hall has the table’s standard prices, so the table may be out of date (hall → table).",
+  mixedStandards:
+    "Halls with different standard prices would get the same ones, so a premium hall would lose its surcharge. Give that hall its own rows in a Hall column of the price table.",
+  /** @param {string} band @param {string} similar */
+  mistypedBand: (band, similar) =>
+    `The band “${band}” lacks prices that the unused band “${similar}” has, so the standard prices apply. Check the band’s spelling in the price table.`,
+  /** @type {Record<string, string | undefined>} */
+  priceConfirmations: {
+    "mixed-standards": "Give all these halls the same prices",
+    "outdated-table": "Keep the halls’ standard prices",
+    "mistyped-band": "These are two different bands",
+    "outdated-band": "Use the band’s earlier prices",
+    "lower-prices": "Sell at the lower prices",
+    "uncertain-prices": "Sell at the standard prices",
+  },
+  pricesAreRight: "These prices are right",
+  pricesUnconfirmed: "First correct or confirm each warning about prices.",
   /** @param {string} showings */
   uncertainPrices: (showings) => `Check the prices of ${showings}.`,
   /** @param {string} standard @param {string} usual */

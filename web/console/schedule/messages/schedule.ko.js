@@ -6,7 +6,7 @@ export const ko = {
   importTitle: "상영 시간표 가져오기",
   scheduleFile: "상영 시간표 (CSV, xlsx)",
   columnsHint:
-    "필수 항목: 영화, 날짜, 시작 시각(여러 개 가능). 선택 항목: 상영관, 종료, 극장, 영문 제목, 포맷, 요금대. 먼저 미리 보기가 나옵니다.",
+    "필수 항목: 영화, 날짜, 시작 시각(여러 개 가능). 선택 항목: 상영관, 종료, 극장, 영문 제목, 포맷, 요금대, 영화코드, 관람등급, 배급사. 먼저 미리 보기가 나옵니다.",
   scheduleTemplate: "현재 시간표를 양식으로 내려받기",
   priceTemplate: "현재 가격을 양식으로 내려받기",
   tryTemplate: "이 파일의 형태를 읽지 못한다면 위에서 양식을 내려받아 채우세요.",
@@ -27,7 +27,7 @@ export const ko = {
   copyTo: "붙여 넣을 날짜",
   copies: "연속 반복 횟수",
   copyHint:
-    "상영관, 가격, 시각을 그대로 복사합니다. 서머타임이 바뀌어도 시각은 같습니다. 이전 일반 가격은 현재 일반 가격으로 바뀝니다. 05:00 이전 회차는 전날의 회차로 봅니다.",
+    "상영관, 가격, 시각을 그대로 복사합니다. 서머타임이 바뀌어도 시각은 같습니다. 일반 가격인 회차에는 새 날짜의 일반 가격을 적용합니다. 05:00 이전 회차는 전날의 회차로 봅니다.",
   nothingToCopy: "그 날짜에는 복사할 회차가 없습니다.",
   tooManyShowings: (max) => `티켓 오픈 하나에는 회차를 ${max}개까지 넣을 수 있습니다. 반복 횟수를 줄이세요.`,
   addShowings: (showings) => `${showings} 추가`,
@@ -41,6 +41,7 @@ export const ko = {
     skipped: "선택에 따라 제외",
     kept: "파일에 없음, 유지",
     sold: "예매가 있어 유지",
+    edited: "직원이 변경, 유지",
     cancelled: "취소 상태 유지",
     past: "지난 회차라 제외",
     overlap: "다른 회차와 겹쳐 제외",
@@ -51,6 +52,10 @@ export const ko = {
     titles: "번역 제목",
     starts_at: "시작",
     ends_at: "종료",
+    film_code: "영화코드",
+    age_rating: "관람등급",
+    distributor: "배급사",
+    plan: "상영관",
     venue: "장소",
     prices: "가격",
     band: "요금대",
@@ -68,7 +73,16 @@ export const ko = {
   repriced: (showings) => `${showings}의 가격이 바뀝니다. 기존 예매의 가격은 그대로입니다.`,
   bookedTitle: "예매가 있는 회차의 변경",
   decisions: { keep_showings: "그대로 두기", change_showings: "예매를 유지한 채 변경" },
-  undecided: (showings) => `예매가 있는 ${showings}의 변경 여부를 먼저 고르세요.`,
+  undecided: (showings) => `위에서 ${showings}의 변경 여부를 먼저 고르세요.`,
+  staffChangedTitle: "직원이 변경한 회차",
+  staffChangedHint: "직원이 직접 바꾼 내용을 파일이 덮어쓰게 됩니다(현재 → 파일).",
+  alsoStaffChanged: "직원이 이 회차를 직접 변경했습니다.",
+  staffDecisions: { keep_showings: "직원이 바꾼 대로 두기", change_showings: "파일대로 변경" },
+  allStaffDecisions: { keep_showings: "모두 그대로 두기", change_showings: "모두 파일대로 변경" },
+  inFile: (difference) => `파일대로 하면 ${difference}`,
+  restoreFromFile: "파일대로 되돌리기",
+  overwriteStaffChanges: "직원이 변경한 회차를 모두 파일대로 되돌리기",
+  rememberFile: "다음 가져오기를 위해 이 파일 기억하기",
   nothingToChange: "바뀌는 내용이 없습니다.",
   period: "기간",
   timeZone: "시간대",
@@ -134,16 +148,27 @@ export const ko = {
   purposeHints: {
     new_standard:
       "가격을 올리거나 내릴 때 고르세요. 요금대가 없는 줄, 나중에 추가하는 회차, 다음 티켓 오픈에 적용합니다. 파일에 없는 상영관과 회차는 그대로 둡니다.",
-    one_off_prices: "특별 상영일 때 고르세요. 요금대가 없는 줄에 적용하고, 상영관의 일반 가격은 그대로 둡니다.",
-    bands_only: "요금대가 없는 줄에는 상영관의 일반 가격을 그대로 적용하고, 가격표에서는 요금대만 씁니다.",
+    one_off_prices:
+      "특별 상영일 때 고르세요. 모든 등급의 가격이 가격표에 있어야 하고, 가격표의 권종만 판매합니다. 상영관의 일반 가격은 그대로 둡니다.",
+    bands_only:
+      "요금대가 없는 줄에는 상영관의 일반 가격을 그대로 적용합니다. 요금대는 일반 가격이 가격표와 같은 상영관에만 적용합니다.",
   },
   purposeMissing: "가격표의 용도를 먼저 고르세요.",
-  outdatedTable:
-    "가격표의 일반 가격과 같은 상영관이 없습니다. 요금대 가격이 예전 것이거나 다른 상영관의 것일 수 있습니다.",
-  sharedBand: (band, amounts) =>
-    `일반 가격이 서로 다른 상영관에 ${band} 요금대를 함께 씁니다(${amounts}). 특별관에는 별도의 요금대가 필요합니다.`,
-  mistypedBand: (band, similar, amounts) =>
-    `쓰지 않는 ${similar} 요금대에 있는 가격(${amounts})이 ${band} 요금대에는 없어 일반 가격을 적용합니다. 가격표에서 요금대 이름에 오타가 없는지 확인하세요.`,
+  outdatedTable: "가격표의 일반 가격과 같은 상영관이 없습니다. 예전 가격표일 수 있습니다(상영관 → 가격표).",
+  mixedStandards:
+    "일반 가격이 서로 다른 상영관이 같은 가격이 되어 특별관의 추가 요금이 없어집니다. 가격표의 상영관 칸에 그 상영관의 줄을 따로 쓰세요.",
+  mistypedBand: (band, similar) =>
+    `쓰지 않는 ${similar} 요금대에 있는 가격이 ${band} 요금대에는 없어 일반 가격을 적용합니다. 가격표에서 요금대 이름에 오타가 없는지 확인하세요.`,
+  priceConfirmations: {
+    "mixed-standards": "이 상영관들에 모두 같은 가격 적용",
+    "outdated-table": "상영관의 일반 가격 유지",
+    "mistyped-band": "서로 다른 요금대가 맞음",
+    "outdated-band": "요금대의 이전 가격 적용",
+    "lower-prices": "더 낮은 가격으로 판매",
+    "uncertain-prices": "일반 가격으로 판매",
+  },
+  pricesAreRight: "이 가격이 맞음",
+  pricesUnconfirmed: "가격에 대한 경고를 먼저 하나씩 고치거나 확인하세요.",
   uncertainPrices: (showings) => `${showings}의 가격을 확인하세요.`,
   unusedStandard: (standard, usual) =>
     `상영관의 마지막 한 주에 일반 가격(${standard})인 회차가 없습니다. 대부분의 회차: ${usual}.`,
