@@ -149,8 +149,8 @@ test("an opening is given its round, a hall, a showing and other times; closing 
   await state(page, "closed");
   await goTo(page, "tonight");
   await says(page, "[data-figure=line]", /^0$/);
-  const { closed_at: closedAt } = await known(service, opening);
-  const clock = { timeZone: "Asia/Seoul", hour: "2-digit", minute: "2-digit", hourCycle: "h23" };
+  const { closed_at: closedAt, showings } = await known(service, opening);
+  const clock = { timeZone: showings[0].time_zone ?? undefined, hour: "2-digit", minute: "2-digit", hourCycle: "h23" };
   await says(page, ".timeline", `${new Date(closedAt).toLocaleTimeString("en", clock)} closed`);
   await done(context);
 });
