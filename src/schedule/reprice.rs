@@ -1,58 +1,59 @@
-//! `usher schedule reprice`: changes the standard prices of halls in published openings.
+//! `usher schedule reprice`: changes the standard and band prices of halls in published openings.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
+use axum::http::StatusCode;
 use clap::Args;
+use futures::{StreamExt, TryStreamExt, stream};
 use secrecy::SecretString;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_import::schedule::repricing::{PlannedRepricing, Repricing, RepricingOptions};
+use usher_halls::{StatedHall, short_list};
+use usher_import::schedule::ScheduleError;
+use usher_import::schedule::repricing::{PlannedRepricing, Repricing, RepricingOptions, check_prices};
 
-use super::api::{Api, PublishedOpening};
-use super::{CommandError, warning_lines};
+use super::CommandError;
+use super::api::{Api, MAX_CONCURRENT_REQUESTS, PublishedOpening};
+use super::halls_from::matches;
 
 #[derive(Debug, Args)]
 pub(crate) struct RepriceArgs {
     /// URL of the usher server.
     #[arg(long)]
     url: String,
-    /// A published opening that has the halls. Repeatable.
-    #[arg(long = "opening", value_name = "ID", required = true)]
-    openings: Vec<OpeningId>,
+    /// A published opening that has the halls. `*` matches any text, among the openings that have not closed. Repeatable.
+    #[arg(long = "opening", value_name = "PATTERN", required = true)]
+    openings: Vec<String>,
+    /// A later opening that is to keep the old prices. `*` matches any text. Repeatable.
+    #[arg(long = "leave-opening", value_name = "PATTERN")]
+    left_openings: Vec<String>,
     /// Make the changes, instead of only listing them.
     #[arg(long)]
     apply: bool,
-    /// Fail, and change nothing, if there is a warning.
-    #[arg(long)]
+    /// Has no effect, because every warning of this command stops it.
+    #[arg(long, hide = true)]
     strict: bool,
     #[command(flatten)]
     options: RepricingOptions,
 }
 
+type Plans = Vec<(OpeningId, PlannedRepricing)>;
+
 /// Checks all openings before it changes the first.
 pub(super) async fn run(key: SecretString, args: &RepriceArgs) -> Result<String, CommandError> {
     let api = Api::new(&args.url, key)?;
-    let mut plans: Vec<(&OpeningId, PlannedRepricing)> = Vec::new();
-    for opening in &args.openings {
-        if plans.iter().all(|(planned, _)| *planned != opening) {
-            plans.push((opening, plan(&api, opening, args).await?));
-        }
+    let openings = find_openings(&api, &args.openings).await?;
+    let planning = Vec::from_iter(openings.iter().map(|opening| plan(&api, opening, &openings, args)));
+    let plans: Vec<_> = stream::iter(planning).buffered(MAX_CONCURRENT_REQUESTS).try_collect().await?;
+    let plans: Plans = plans.into_iter().flatten().collect();
+    if plans.is_empty() {
+        return Err(invalid("all openings that match have closed; name the openings that are on sale"));
     }
 
-    let preview = preview(&plans);
-    if args.strict && plans.iter().any(|(_, planned)| !planned.warnings.is_empty()) {
-        return Err(CommandError::Strict(preview.trim_end().to_owned()));
-    }
-
+    check_prices(&plans, &later_halls(&api, &plans, args).await?, &args.options)?;
     if args.apply {
-        let mut finished = Vec::new();
-        for (opening, planned) in &plans {
-            match api.apply(opening, &planned.requests).await {
-                Ok(()) => finished.push(format!("`{opening}`")),
-                Err(error) if finished.is_empty() => return Err(error),
-                Err(error) => return Err(CommandError::RepricedInPart(error.into(), finished.join(", "))),
-            }
-        }
+        apply(&api, &plans).await?;
     }
 
     let repriced: usize = plans.iter().map(|(_, planned)| planned.repriced).sum();
@@ -62,32 +63,109 @@ pub(super) async fn run(key: SecretString, args: &RepriceArgs) -> Result<String,
         (false, true) => "Changed.",
         (false, false) => "Nothing was changed. Add --apply to change the prices.",
     };
-    Ok(format!("{preview}{repriced} repriced, {kept} kept\n{outcome}\n"))
+    Ok(format!("{}{repriced} repriced, {kept} kept\n{outcome}\n", preview(&plans)))
 }
 
-async fn plan(api: &Api, opening: &OpeningId, args: &RepriceArgs) -> Result<PlannedRepricing, CommandError> {
+fn invalid(problem: &str) -> CommandError {
+    ScheduleError::Invalid(format!("--opening: {problem}")).into()
+}
+
+async fn find_openings(api: &Api, patterns: &[String]) -> Result<BTreeSet<OpeningId>, CommandError> {
+    let has_pattern = patterns.iter().any(|pattern| pattern.contains('*'));
+    let current = if has_pattern { api.current_openings().await? } else { Vec::new() };
+
+    let mut openings = BTreeSet::new();
+    for pattern in patterns {
+        let mut found = Vec::from_iter(current.iter().filter(|id| matches(pattern, id.as_str())).cloned());
+        found.extend(OpeningId::new(pattern).ok().filter(|_| !pattern.contains('*')));
+        if found.is_empty() {
+            return Err(invalid(&format!(
+                "no current opening's id matches `{pattern}`; check the pattern, and put it in quotes"
+            )));
+        }
+        openings.extend(found);
+    }
+    Ok(openings)
+}
+
+/// Returns `None` for a closed opening that only a pattern names.
+async fn plan(
+    api: &Api,
+    opening: &OpeningId,
+    all: &BTreeSet<OpeningId>,
+    args: &RepriceArgs,
+) -> Result<Option<(OpeningId, PlannedRepricing)>, CommandError> {
     if api.read(opening, "?compact=true").await?["state"] == "closed" {
-        return Err(CommandError::Closed(opening.clone()));
+        let is_named = args.openings.iter().any(|id| id == opening.as_str());
+        return if is_named { Err(CommandError::Closed(opening.clone())) } else { Ok(None) };
     }
 
     let PublishedOpening { content, bookings, stated } = api.opening(opening).await?;
-    let repricing = Repricing::new(content, bookings, stated, &args.options, Timestamp::now())
+    let repricing = Repricing::new(content, bookings, stated, &args.options, all.len() > 1, Timestamp::now())
         .map_err(|error| CommandError::InOpening(opening.clone(), error))?;
 
     let mut others = api.openings_at_venues(repricing.venues()).await?;
-    others.retain(|other| !args.openings.contains(&other.opening));
-    Ok(repricing.plan(&others))
+    others.retain(|other| !all.contains(&other.opening));
+    Ok(Some((opening.clone(), repricing.plan(&others))))
 }
 
-/// Ends with the notes and warnings of all openings, so that the showings cannot hide them.
-fn preview(plans: &[(&OpeningId, PlannedRepricing)]) -> String {
+/// Reads the halls of the later openings that the command could change too.
+async fn later_halls(
+    api: &Api,
+    plans: &Plans,
+    args: &RepriceArgs,
+) -> Result<BTreeMap<OpeningId, Vec<StatedHall>>, CommandError> {
+    let mut later = BTreeSet::from_iter(plans.iter().flat_map(|(_, planned)| planned.later_openings()));
+    later.retain(|id| !args.left_openings.iter().any(|pattern| matches(pattern, id.as_str())));
+
+    let reads = Vec::from_iter(later.into_iter().map(|id| changeable_halls(api, id)));
+    stream::iter(reads).buffered(MAX_CONCURRENT_REQUESTS).try_collect().await
+}
+
+async fn changeable_halls(api: &Api, id: &OpeningId) -> Result<(OpeningId, Vec<StatedHall>), CommandError> {
+    let is_closed = api.read(id, "?compact=true").await?["state"] == "closed";
+    let halls = match api.halls(id).await {
+        Ok(list) if !is_closed => list.halls,
+        Ok(_) | Err(CommandError::Refused(_, StatusCode::FORBIDDEN, _)) => Vec::new(),
+        Err(error) => return Err(error),
+    };
+    Ok((id.clone(), halls))
+}
+
+/// Starts no further opening after a failure.
+async fn apply(api: &Api, plans: &Plans) -> Result<(), CommandError> {
+    let mut finished = Vec::new();
+    for chunk in plans.chunks(MAX_CONCURRENT_REQUESTS) {
+        let applying = chunk.iter().map(|(opening, planned)| api.apply(opening, &planned.requests));
+        let mut failure = None;
+        for ((opening, _), result) in chunk.iter().zip(futures::future::join_all(applying).await) {
+            match result {
+                Ok(()) => finished.push(format!("`{opening}`")),
+                Err(error) => failure = failure.or(Some(error)),
+            }
+        }
+
+        match failure {
+            None => {}
+            Some(error) if finished.is_empty() => return Err(error),
+            Some(error) => {
+                return Err(CommandError::RepricedInPart(error.into(), short_list(finished.into_iter())));
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Ends with the notes of all openings, so that the showings cannot hide them.
+fn preview(plans: &Plans) -> String {
     let mut text = String::new();
-    let mut notes = String::new();
-    let mut warnings = Vec::new();
+    let mut notes = BTreeMap::<_, Vec<_>>::new();
     for (opening, planned) in plans {
         let _ = write!(text, "Opening `{opening}`\n{}", planned.preview);
-        notes.extend(planned.notes.iter().map(|note| format!("note: `{opening}`: {note}\n")));
-        warnings.extend(planned.warnings.iter().map(|warning| format!("`{opening}`: {warning}")));
+        planned.notes.iter().for_each(|note| notes.entry(note).or_default().push(format!("`{opening}`")));
     }
-    text + &notes + &warning_lines(&warnings)
+    for (note, openings) in notes {
+        let _ = writeln!(text, "note: {}: {note}", short_list(openings.into_iter()));
+    }
+    text
 }

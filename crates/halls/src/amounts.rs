@@ -36,10 +36,14 @@ fn keyed_amounts(prices: &Prices) -> impl Iterator<Item = (AmountKey<'_>, &Money
     categories.chain(prices.seat_prices.iter().map(|(seat, price)| (AmountKey::Seat(seat.as_str()), price)))
 }
 
-/// Returns whether anything that both lists price costs less in `after`.
-pub fn has_lower_amount(before: &Prices, after: &Prices) -> bool {
-    let before = BTreeMap::from_iter(keyed_amounts(before));
-    keyed_amounts(after).any(|(key, price)| before.get(&key).is_some_and(|old| price.amount < old.amount))
+/// Returns whether two halls price something differently `before` a change, and alike `after` it.
+pub fn levels_amounts(before: [&Prices; 2], after: [&Prices; 2]) -> bool {
+    let [one, other] = before.map(|prices| BTreeMap::from_iter(keyed_amounts(prices)));
+    let [one_after, other_after] = after.map(|prices| BTreeMap::from_iter(keyed_amounts(prices)));
+    one.iter().any(|(key, price)| {
+        other.get(key).is_some_and(|theirs| theirs != price)
+            && one_after.get(key).is_some_and(|new| other_after.get(key) == Some(new))
+    })
 }
 
 /// Returns whether two of the lists price the same thing differently.

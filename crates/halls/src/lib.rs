@@ -16,8 +16,8 @@ mod tests;
 mod titles;
 
 pub use crate::amounts::{
-    changed_amounts, has_lower_amount, have_conflicting_amounts, named_amounts, price_differences,
-    price_list, short_list,
+    changed_amounts, have_conflicting_amounts, levels_amounts, named_amounts, price_differences, price_list,
+    short_list,
 };
 pub use crate::blocks::{Block, BlockScope, BlockedSeat};
 pub use crate::history::HallHistory;

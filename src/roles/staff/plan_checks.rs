@@ -14,7 +14,7 @@ use usher_http::body::Query;
 use usher_http::problem::Problem;
 use usher_import::encoding::{ChosenEncoding, Decoding, UploadLanguage};
 use usher_import::files::ImportResult;
-use usher_import::prices::{Decimal, HallMapping, PriceHints, TableMapping, Unit};
+use usher_import::prices::{Decimal, HallMapping, PlaceNames, PriceHints, TableMapping, Unit};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -74,6 +74,10 @@ struct PlanCheckBody {
     /// `line:7` the note or row in line 7.
     ignore_columns: Option<Vec<String>>,
     unit: Option<Unit>,
+    /// The names of the hall's venue, to choose the rows of a price table with a `Venue` column.
+    for_venue: Option<Vec<String>>,
+    /// The hall's names, for a `Hall` column, in the order of precedence. Defaults to the plan's name.
+    for_hall: Option<Vec<String>>,
     /// Encoding of the tables that are not Unicode. By default it is guessed, which needs `time_zone` or `language`.
     #[schema(example = "cp949")]
     encoding: Option<String>,
@@ -123,6 +127,7 @@ async fn check_plan(
         standard_band: body.standard_band,
         ignore_columns: body.ignore_columns.unwrap_or_default(),
         unit: body.unit,
+        place: PlaceNames { venue: at_most_few(body.for_venue), hall: at_most_few(body.for_hall) },
     };
 
     let plan = body.plan;
@@ -136,4 +141,9 @@ async fn check_plan(
         Ok(Json(ImportResult::read(&plan, prices.as_deref(), &hints, &mapping)).into_response())
     });
     checking.await.map_err(Problem::internal)?
+}
+
+/// A hall has an id, a new name and a plan. Every pair of names is looked up, so their number is bounded.
+fn at_most_few(names: Option<Vec<String>>) -> Vec<String> {
+    names.into_iter().flatten().take(8).collect()
 }

@@ -115,11 +115,10 @@ async fn an_import_adds_a_hall_and_moves_a_showing_with_held_seats_only_when_tol
     let correction = documented("Correcting a published programme");
     let import = |flags: &str| cinema.run(&format!("{correction} --hall 3관=hall.csv {flags}"));
 
-    let unpriced = correction.replace("--prices prices.csv --bands-only", "");
+    let unpriced = correction.replace("--prices prices.csv", "");
     let refusal = cinema.run(&format!("{unpriced} --hall 3관=hall.csv 2>&1 || echo exit $?"));
     for part in [
         "(seats booked or held: 2) would become `Paper Moons` at 2036-03-14 19:10",
-        "`morning` has no prices",
         "`3관` has seats without",
         "exit 1",
     ] {
@@ -203,19 +202,22 @@ async fn a_rise_is_previewed_first_and_an_earlier_draft_learns_of_it_and_of_a_bl
 
     let rise = shell_blocks("docs/run/prices.md", "A rise or a cut from the command line").concat();
     let output = cinema.run(&rise);
-    assert!(output.contains("from now on:\n  Standard Adult 14000 KRW -> 14500 KRW in Star"), "{output}");
+    assert!(output.contains("from 2036-03-14: Standard Adult 14000 KRW -> 14500 KRW in Star"), "{output}");
     assert!(cinema.run(&rise).ends_with("Nothing to change.\n"));
     let acts = cinema.api.query("/acts", OPERATOR_KEY).await.body;
     assert!(acts["acts"][0]["detail"].as_str().unwrap().starts_with("standard prices of "), "{acts}");
 
     cinema.take_out_of_service("hall-2", "A1").await;
-    let next = documented("Starting the next opening").replace("--strict", "");
-    let again = cinema.run(&format!("{}\ncat next.json", &next[next.find("usher").unwrap()..]));
-    assert!(
-        again.contains("of the earlier opening: Standard Adult 14000 KRW -> 14500 KRW")
-            && again.contains(r#""reason": "broken""#),
-        "{again}"
-    );
+    let next = documented("Starting the next opening");
+    let import = next[next.find("usher").unwrap()..].trim_end();
+    cinema.run(&import.replace("prices.csv", "raised.csv"));
+    let draft: Value = serde_json::from_str(&cinema.run("cat next.json")).unwrap();
+    assert_eq!(draft["showings"][1]["prices"]["category_prices"]["Standard"]["amount"], 14_500, "{draft}");
+    assert_eq!(draft["halls"]["out_of_service"][0]["reason"], "broken");
+
+    cinema.run(&rise.replace("--from 2036-03-14", ""));
+    let stop = cinema.run(&format!("! {import} --bands-only 2>&1").replace("prices.csv", "raised.csv"));
+    assert!(stop.contains("of the earlier opening: Standard Adult 14000 KRW -> 14500 KRW"), "{stop}");
 
     let close = cinema.api.client.post(format!("{}/v1/openings/march/close", cinema.usher.url()));
     let close = close.bearer_auth(OPERATOR_KEY).header("Idempotency-Key", Uuid::new_v4().to_string());

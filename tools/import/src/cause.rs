@@ -60,6 +60,9 @@ causes! {
         TypeOrOther => "is `{}` a ticket type that anybody can choose for a seat?",
         BandAmongTypes => "`{}` is a time, not a ticket type: put the times into their own column",
         SecondTable => "another table with other headings starts here: keep only one",
+        NoRowsForHall => "the table has no rows for `{}`: correct its `Venue` and `Hall` cells, add rows that leave \
+            them empty, or ignore those columns",
+        NoStandardRows => "the rows for `{}` have no standard prices: add a row without a band for each category",
         NoName => "`{}`: expected a category or seat",
         NoType => "category `{}` has no ticket type",
         TooManyTypes => "there are more than {} ticket types",
@@ -192,6 +195,7 @@ causes! {
             running time",
         BadName => "`{}` is not a name: expected at most {} characters, without control characters",
         UnknownLanguage => "the language of `{}` is not known: head its column `English title` or `Korean title`",
+        UnknownFilmCode => "no film with the code `{}` is known yet: give its title under the heading `Film`",
         BadDate => "`{}` is not a date: expected one like 2027-03-02",
         BadTime => "`{}` is not a time: expected one like 19:30, 7:30 PM or 25:10, without a remark",
         BadRunningTime => "`{}` is not a running time: expected minutes, like 120",
@@ -209,6 +213,10 @@ causes! {
         AmbiguousHall => "several halls are called `{}`: name the venue in a `Venue` column, or name the plan: {}",
         UnpricedBand => "the band `{}` has no prices. The bands with prices are: {}",
         UnpricedHall => "`{}` has seats without a price: {}",
+        IncompleteTable => "one-off prices must be complete, but `{}` gets none for {}: add them to the price table",
+        WhichPurpose => "what is the price table for? Its standard prices are not those of {} ({})",
+        BandForOtherStandard => "the band `{}` was written for other standard prices than `{}` has from {} ({}): give \
+            the hall rows of its own in the price table, with a `Hall` column, or use a table with its standard prices",
         ShowingTwice => "line {} has the same hall and start: remove or correct one",
         Overlap => "this showing overlaps the one in line {}, in the same hall",
         OverlapWithExisting => "this showing overlaps `{}` at {}, which is not in the file: remove or move that, or skip \
@@ -219,6 +227,7 @@ causes! {
             cancel that first, or skip this one",
         UnknownShowing => "the answer about `{}` matches no showing: check its id",
         SoldShowing => "`{}` at {} (seats booked or held: {}) would become `{}` at {}. Bookings: {}. Change it?",
+        StaffChanged => "`{}` at {} was set or changed by staff, and the row (`{}` at {}) would change its {}. Change it?",
     }
 }
 

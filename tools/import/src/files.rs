@@ -12,7 +12,7 @@ use super::cause::Cause;
 use super::encoding::LegacyEncoding;
 use super::halls::{self, IgnoredParts};
 use super::misplaced;
-use super::prices::{self, AmountReading, PriceHints, PriceLine, TableMapping};
+use super::prices::{self, AmountReading, PriceGroup, PriceHints, PriceLine, TableMapping};
 use super::sheet;
 
 /// Maximum number of errors reported. Nobody would fix more by hand.
@@ -34,6 +34,13 @@ pub struct ImportResult {
     /// Each price band's complete prices, by band name, usable as a showing's `prices`. The standard band's prices are
     /// in the plan.
     pub(super) bands: BTreeMap<String, Prices>,
+    /// The venues and halls that have rows in the price table, if it has `Venue` or `Hall` columns.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub(super) price_groups: Vec<PriceGroup>,
+    /// The one of those whose rows were read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) price_group: Option<PriceGroup>,
     /// Headings of the price table's columns that were ignored.
     pub(super) ignored_columns: Vec<String>,
     /// Line numbers of the price table's titles, totals and footnotes.
@@ -112,6 +119,9 @@ pub(super) enum MappingField {
     SkipNotes,
     OnlyHall,
     OnlyDate,
+    NewStandard,
+    OneOffPrices,
+    BandsOnly,
 }
 
 impl MappingField {
@@ -143,6 +153,9 @@ impl MappingField {
             Self::SkipNotes => "--skip-note",
             Self::OnlyHall => "--only-hall",
             Self::OnlyDate => "--only-date",
+            Self::NewStandard => "--new-standard",
+            Self::OneOffPrices => "--one-off-prices",
+            Self::BandsOnly => "--bands-only",
         }
     }
 }
@@ -302,6 +315,8 @@ impl ImportResult {
             plan: Some(plan),
             prices: read.lines,
             bands,
+            price_groups: read.groups,
+            price_group: read.group,
             ignored_columns: read.ignored_columns,
             ignored_lines: read.ignored_lines,
             ignored_in_hall,

@@ -219,7 +219,11 @@ fn describe_error(error: ImportError) -> String {
         // As a separate argument, a value that starts with a dash would be read as a flag.
         let joiner = if value.starts_with('-') { '=' } else { ' ' };
         let value = match field {
-            MappingField::RemoveOmitted | MappingField::ShopSetsPrices => String::new(),
+            MappingField::RemoveOmitted
+            | MappingField::ShopSetsPrices
+            | MappingField::NewStandard
+            | MappingField::OneOffPrices
+            | MappingField::BandsOnly => String::new(),
             _ if is_plain => format!("{joiner}{value}"),
             _ => format!("{joiner}'{}'", value.replace('\'', r"'\''")),
         };

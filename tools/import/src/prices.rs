@@ -7,6 +7,7 @@ mod backslash;
 mod bands;
 mod columns;
 mod default_type;
+mod groups;
 pub(crate) mod heading;
 mod merge;
 mod notation;
@@ -27,13 +28,12 @@ use usher_events::text;
 
 pub(super) use self::amount::AmountReading;
 pub use self::amount::Decimal;
-use self::backslash::Backslash;
 pub(crate) use self::bands::{is_band_name, mentions_band};
+pub use self::groups::PlaceNames;
+pub(crate) use self::groups::{PriceFile, PriceGroup};
 use self::heading::ColumnRole;
 pub(super) use self::merge::apply_prices;
 pub(crate) use self::reader::MAX_BANDS;
-use self::reader::PriceReader;
-use self::seats::SeatIndex;
 pub use self::unit::Unit;
 use super::cause::Cause;
 use super::encoding::{Decoding, LegacyEncoding};
@@ -90,6 +90,9 @@ pub struct TableMapping {
     /// Unit of the amounts. Required if the table mentions cents or thousands.
     #[arg(long, requires = "prices")]
     pub unit: Option<Unit>,
+    /// The hall that a table with `Venue` or `Hall` columns is read for. Defaults to the plan's name.
+    #[arg(skip)]
+    pub place: PlaceNames,
 }
 
 impl TableMapping {
@@ -165,6 +168,7 @@ fn category_list(plan: &Plan) -> String {
 }
 
 pub(crate) fn normalize_name(name: &str) -> String {
+    let name = sheet::values::plain(name);
     let mut name = name.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase();
     text::normalize(&mut name);
     name
@@ -228,6 +232,9 @@ pub(super) struct ParsedPrices {
     pub(super) ignored_columns: Vec<String>,
     pub(super) errors: Vec<ImportError>,
     pub(super) encoding: Option<LegacyEncoding>,
+    /// The groups of a table with `Venue` or `Hall` columns, and the one that was read.
+    pub(super) groups: Vec<PriceGroup>,
+    pub(super) group: Option<PriceGroup>,
 }
 
 impl ParsedPrices {
@@ -252,23 +259,28 @@ fn index_of_name(names: &[String], name: &str) -> Option<usize> {
 }
 
 pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &PriceHints, mapping: &TableMapping) -> ParsedPrices {
-    let chosen = mapping.prices_sheet.as_deref();
-    let sheet = match sheet::open(bytes, chosen, MappingField::PricesSheet, mapping.decoding) {
-        Ok(sheet) => sheet,
+    let file = match PriceFile::open(bytes, mapping) {
+        Ok(file) => file,
         Err(error) => return ParsedPrices::from_error(error),
     };
+    let groups = Vec::from_iter(file.groups().map(|(_, group)| group.clone()));
 
-    let reader = PriceReader {
-        plan_names: &PlanNames::from_plan(plan),
-        seats: &SeatIndex::from_plan(plan),
-        plan,
-        hints,
-        mapping,
-        plan_currency: plan_currencies(plan).first().copied(),
-        backslash: Backslash::in_sheet(&sheet, mapping.decoding),
+    let mut place = mapping.place.clone();
+    let is_anywhere = place.hall.is_empty();
+    place.hall.extend(is_anywhere.then(|| plan.seating.name.clone()));
+    let only_group = || groups.first().filter(|_| is_anywhere && groups.len() == 1).cloned();
+    let group = file.group_for(&place).or_else(only_group);
+
+    let read = match &group {
+        Some(group) => file.read(group, plan, hints, mapping, false),
+        None => ParsedPrices::from_error(ImportError::new(Cause::NoRowsForHall, &[&plan.seating.name])),
     };
-    let read = answers::read(reader, &sheet);
-    ParsedPrices { encoding: sheet.encoding, ..read }
+    ParsedPrices {
+        encoding: file.encoding().cloned(),
+        group: group.filter(|_| !groups.is_empty()),
+        groups,
+        ..read
+    }
 }
 
 fn plan_currencies(plan: &Plan) -> BTreeSet<&str> {

@@ -16,6 +16,8 @@ mod halls;
 mod headings;
 mod implied;
 mod inputs;
+mod marks;
+mod mistyped_bands;
 mod names;
 pub mod next_opening;
 pub mod opening;
@@ -29,6 +31,7 @@ pub mod repricing;
 pub mod requests;
 mod rows;
 mod running_times;
+mod shared_prices;
 pub mod size;
 mod skipped;
 mod standard_changes;
@@ -43,6 +46,7 @@ use std::fmt::Display;
 use serde::{Deserialize, Serialize};
 use usher_events::calendar::business_day_at;
 use usher_events::halls::ASSUMED_LENGTH_MS;
+use usher_events::ids::SeatId;
 use usher_events::limits::MAX_SHOWINGS;
 use usher_events::plan::Titles;
 use usher_events::prices::{PriceBasis, Prices};
@@ -55,6 +59,7 @@ use self::draft_facts::InheritedFacts;
 pub use self::films::KnownFilm;
 use self::headings::known_headings;
 pub use self::inputs::ImportFiles;
+use self::marks::Mark;
 pub use self::opening::{ImportTarget, OpeningContent, ScheduleError};
 pub use self::options::ScheduleOptions;
 use self::options::{DateOrder, EmptyCells, NightTimes, RepeatedTimes, SoldShowings};
@@ -62,11 +67,13 @@ use self::other_openings::OtherOpening;
 use self::requests::PlannedRequest;
 use self::skipped::SkippedLines;
 use self::standard_changes::StandardChange;
+pub use self::standard_changes::{ReplacedStandard, check_replaced_standards};
 pub use self::template::{TemplateLanguage, Templates};
 use self::warnings::Warning;
 use crate::cause::Cause;
 use crate::encoding::{Decoding, LegacyEncoding};
 use crate::files::{ImportError, InputFile, MAX_ERRORS, MappingCandidate, MappingField};
+use crate::prices::PriceGroup;
 use crate::sheet::{self, BYTES_PER_MB, Sheet};
 
 /// The maximum size of a schedule file: about a kilobyte for each of `MAX_SHOWINGS`.
@@ -171,9 +178,18 @@ struct Hall {
     /// The plan's prices.
     #[serde(default)]
     prices: Prices,
-    /// The prices of each band, which override the plan's. The empty name stands for the standard prices.
+    /// The category of each seat that has a price of its own in the plan. One-off prices replace that price.
+    #[serde(default)]
+    #[schema(value_type = BTreeMap<String, String>, required = false)]
+    seat_categories: BTreeMap<SeatId, String>,
+    /// The prices of each band, which override the plan's. The empty name stands for the standard prices. With
+    /// `one_off_prices`, what they omit is not sold.
     #[serde(default)]
     bands: BTreeMap<String, Prices>,
+    /// The rows of the price table that `bands` come from, as `POST /v1/plan-checks` names them.
+    #[serde(default)]
+    #[schema(required = false)]
+    price_group: PriceGroup,
     /// The names of the `bands` that come from an earlier import. Using one gets a warning if the standard prices
     /// have changed since.
     #[serde(default)]
@@ -191,9 +207,9 @@ struct Hall {
     /// The opening that the hall is copied from.
     #[serde(skip)]
     origin: Option<String>,
-    /// The standard prices that a table file omits, and that `bands` therefore has from the hall.
+    /// True if the plan had no prices, and has got the price table's.
     #[serde(skip)]
-    inherited: Prices,
+    is_priced_by_table: bool,
     /// What a draft has yet to state about the hall.
     #[serde(skip)]
     inherited_facts: InheritedFacts,
@@ -255,6 +271,11 @@ impl ScheduledShowing {
         business_day_at(self.starts_at, self.time_zone.as_deref())
     }
 
+    /// For the console's draft, whose showings have only the name of their band.
+    fn basis_by_band(&self) -> PriceBasis {
+        self.band.clone().filter(|band| !band.is_empty()).map_or(PriceBasis::Standard, PriceBasis::Band)
+    }
+
     /// Returns whether another showing may use the seats that this one does not occupy.
     fn is_shared(&self) -> bool {
         self.shares_hall || self.sale_ended
@@ -267,7 +288,8 @@ impl ScheduledShowing {
 }
 
 /// The effect of importing a row. The row is skipped if it would change a showing that is kept for its buyers (`sold`),
-/// if its showing is `cancelled`, if its start is in the `past`, or if `keep_showings` names its showing (`skipped`).
+/// if it would undo what staff have changed (`edited`), if its showing is `cancelled`, if its start is in the `past`, or
+/// if `keep_showings` names its showing (`skipped`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = ScheduleChange)]
@@ -276,6 +298,7 @@ enum Change {
     Changed,
     Unchanged,
     Sold,
+    Edited,
     Cancelled,
     Past,
     Skipped,
@@ -291,17 +314,38 @@ struct ScheduleLine {
     #[schema(value_type = Vec<String>, example = json!(["ends_at"]))]
     fields: Vec<&'static str>,
     showing: ScheduledShowing,
-    /// The row's film and times, if they differ from those of a showing with booked or held seats. Present whether or
-    /// not the change is accepted.
+    /// The showing as the row would make it, if that affects booked or held seats or undoes a change by staff. Present
+    /// whether or not the change is accepted.
     #[serde(skip_serializing_if = "Option::is_none")]
     proposed: Option<Box<ScheduledShowing>>,
     /// True if the showing keeps its own prices instead of getting the standard ones, because the file has no bands.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     keeps_own_prices: bool,
+    #[serde(skip)]
+    has_new_mark: bool,
 }
 
 impl ScheduleLine {
+    fn new(line: usize, change: Change, showing: ScheduledShowing) -> Self {
+        let fields = Vec::new();
+        Self { line, change, fields, showing, proposed: None, keeps_own_prices: false, has_new_mark: false }
+    }
+
+    fn set_mark(&mut self, mark: Mark) {
+        self.showing.import_mark = Some(mark.to_string());
+        self.has_new_mark = true;
+    }
+
+    /// Returns whether the import changes anything of an existing showing, if only its mark.
+    fn needs_patch(&self) -> bool {
+        self.change == Change::Changed || (self.change == Change::Edited && self.has_new_mark)
+    }
+
+    fn sets_prices(&self) -> bool {
+        self.change == Change::New || self.fields.iter().any(|field| field.starts_with("price"))
+    }
+
     /// Returns whether the showing is as the row says after the import.
     fn is_imported(&self) -> bool {
         matches!(self.change, Change::New | Change::Changed | Change::Unchanged)
@@ -310,7 +354,7 @@ impl ScheduleLine {
     /// Returns whether the import makes the showing occupy its hall at a new time.
     fn is_rescheduled(&self) -> bool {
         self.change == Change::New
-            || self.fields.iter().any(|field| field.ends_with("_at") || *field == "cancelled")
+            || self.fields.iter().any(|field| field.ends_with("_at") || ["cancelled", "plan"].contains(field))
     }
 }
 
@@ -348,10 +392,6 @@ pub struct ScheduleCheck {
     /// What is allowed, but probably not intended.
     #[schema(required = false)]
     warnings: Vec<Warning>,
-    /// What staff should know, although it is probably intended. Unlike a warning, a note should not stop an import.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
-    notes: Vec<Warning>,
     /// The requests that import the file into a published opening. Empty if there are `faults`.
     #[schema(required = false)]
     requests: Vec<PlannedRequest>,
@@ -359,10 +399,12 @@ pub struct ScheduleCheck {
     #[schema(required = false)]
     standard_changes: Vec<StandardChange>,
     /// The file's halls whose standard prices (`before`) are not the price table's (`after`), whatever the options say.
-    /// If there are any, state the table's purpose with `new_standard`, `one_off_prices` or `bands_only`.
+    /// If there are any, the table needs a purpose: `new_standard`, `one_off_prices` or `bands_only`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     table_differences: Vec<StandardChange>,
+    #[serde(skip)]
+    replaced_standards: Vec<ReplacedStandard>,
 }
 
 impl ScheduleCheck {
@@ -442,7 +484,7 @@ fn open_table(file: &[u8], decoding: Decoding, options: &ScheduleOptions) -> Res
 }
 
 fn read_rows(sheet: &Sheet, max_showings: usize) -> Result<Vec<sheet::Row>, ImportError> {
-    let (_, rows) = sheet.with_ascii_alphanumerics().rows(MAX_COLUMNS, |row| known_headings(row) >= 2)?;
+    let (_, rows) = sheet.rows(MAX_COLUMNS, |row| known_headings(row) >= 2)?;
     // Allow extra rows for titles and repeated headings. The exact limit is checked later, when the opening's
     // existing showings are counted too.
     if rows.len() > 2 * max_showings {

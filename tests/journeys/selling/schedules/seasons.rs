@@ -24,8 +24,6 @@ const HALLS: [(&str, &str, &str); 3] = [
     ("West", "Hall 1", "America/Vancouver"),
     ("East", "IMAX", "America/New_York"),
 ];
-/// A file with this many days of the week counts as a hall's programme.
-const PROGRAMME_DAYS: usize = 4;
 
 #[derive(Clone, Default)]
 struct Hall {
@@ -57,8 +55,6 @@ enum Pricing {
 struct Season<'a> {
     cinema: &'a Cinema,
     rng: StdRng,
-    /// False for a season whose price tables come without a flag, as in scripts for 0.6.0.
-    states_purpose: bool,
     opening: String,
     halls: [Hall; HALLS.len()],
     /// Makes every film, day and price unique.
@@ -89,7 +85,7 @@ impl Season<'_> {
     fn any_pricing(&mut self) -> Pricing {
         use Pricing::*;
         let all = [Standard, Standard, Band, Band, NewStandard, WeeklyTable, WeeklyTable, OneOffTable];
-        *all[..if self.states_purpose { all.len() } else { 5 }].choose(&mut self.rng).unwrap()
+        *all.choose(&mut self.rng).unwrap()
     }
 
     fn new_days(&mut self) -> Vec<i64> {
@@ -100,29 +96,22 @@ impl Season<'_> {
     fn import(&mut self, at: usize, days: &[i64], pricing: Pricing, target: &str) {
         let standard = self.halls[at].standard;
         let other = self.new_price();
-        let weekly =
-            if HALLS[at].0 == HALLS[0].0 && self.states_purpose { self.halls[0].standard } else { standard };
+        let weekly = if HALLS[at].0 == HALLS[0].0 { self.halls[0].standard } else { standard };
         let (price, band, table, purpose) = match pricing {
             Pricing::Standard => (standard, "", standard, None),
             Pricing::WeeklyTable => (standard, "", weekly, Some("--bands-only")),
-            Pricing::Band => (other, "Special", weekly, Some("--bands-only")),
+            Pricing::Band => (other, "Special", standard, Some("--bands-only")),
             Pricing::NewStandard => (other, "", other, Some("--new-standard")),
             Pricing::OneOffTable => (other, "", other, Some("--one-off-prices")),
         };
-        let flags = purpose.map_or_else(String::new, |flag| {
-            format!("--prices table.csv {}", if self.states_purpose { flag } else { "" })
-        });
-
-        let mut days = days.to_vec();
+        let flags = purpose.map_or_else(String::new, |flag| format!("--prices table.csv {flag}"));
         if let Pricing::NewStandard = pricing {
             self.halls[at].standard = price;
-            let added_days = if self.states_purpose { 0 } else { PROGRAMME_DAYS };
-            days.extend((0..added_days).map(|_| i64::from(self.next_number())));
         }
 
         let (venue, name, _) = HALLS[at];
         let mut rows = "Film,Venue,Hall,Date,Start,End,Band\n".to_owned();
-        for day in days {
+        for &day in days {
             let film = format!("Film {}", self.next_number());
             rows += &format!("{film},{venue},{name},{},19:00,21:00,{band}\n", date(day));
             let hall = &mut self.halls[at];
@@ -136,7 +125,9 @@ impl Season<'_> {
             "table.csv",
             &format!("Band,Category,Price (KRW)\n,Standard,{table}\nSpecial,Standard,{other}\n"),
         );
-        let command = format!("usher schedule import week.csv --url $URL --apply {target} {flags}\n");
+        let command = format!(
+            "usher schedule import week.csv --url $URL --apply --staff-changes overwrite {target} {flags}\n"
+        );
         self.story += &command;
         self.story += &self.cinema.run(&command);
     }
@@ -351,7 +342,6 @@ async fn every_seat_costs_what_the_operator_last_stated_and_is_on_sale_unless_th
         let mut season = Season {
             cinema: &cinema,
             rng: StdRng::seed_from_u64(seed),
-            states_purpose: seed > 0,
             opening: format!("seed-{seed}-"),
             halls: Default::default(),
             counter: 0,

@@ -1,10 +1,10 @@
 //! Tries the answers to a price table's question before they are offered, and drops those that lead nowhere.
 
+use super::groups::TableSource;
 use super::reader::PriceReader;
 use super::{ParsedPrices, TableMapping};
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingCandidate, MappingField};
-use crate::sheet::Sheet;
 
 /// Limits the work for one question: the table's size times the number of trials. Each answer gets an equal share,
 /// so that the first ones cannot use it up. Untried answers stay on offer.
@@ -12,7 +12,7 @@ const MAX_TRIED_BYTES: usize = 1024 * 1024;
 const MAX_TRIALS_PER_ANSWER: usize = 200;
 
 /// Reads the table. If no answer to its question would work, returns the errors that the user would meet instead.
-pub(super) fn read(reader: PriceReader<'_>, sheet: &Sheet) -> ParsedPrices {
+pub(super) fn read(reader: PriceReader<'_>, sheet: &TableSource<'_>) -> ParsedPrices {
     let mut read = reader.read(sheet);
     let Some(question) = read.errors.pop_if(|error| is_triable(error)) else { return read };
     let (question, mut candidates) = question.split_candidates();
@@ -47,7 +47,7 @@ fn is_triable(error: &ImportError) -> bool {
 }
 
 struct Trials<'a> {
-    sheet: &'a Sheet,
+    sheet: &'a TableSource<'a>,
     remaining: usize,
 }
 

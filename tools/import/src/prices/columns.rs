@@ -62,6 +62,20 @@ pub(super) fn table_columns<'a>(table: &'a PriceTable, names: &PlanNames) -> Vec
         Column { index: at, heading, role: heading::heading_role(heading), cells }
     };
     let mut columns = Vec::from_iter((0..table.width).map(column));
+
+    // A column for names that is empty throughout says nothing about the layout, except that rows lack their seats.
+    let is_empty = |column: &Column<'_>| column.values(table).next().is_none();
+    let has_rows = columns.iter().any(|column| column.role == ColumnRole::Row && !is_empty(column));
+    for column in columns.iter_mut().filter(|column| is_empty(column)) {
+        match column.role {
+            ColumnRole::Category | ColumnRole::CategoryOrSeat | ColumnRole::Row => {
+                column.role = ColumnRole::Note
+            }
+            ColumnRole::Seat if !has_rows => column.role = ColumnRole::Note,
+            _ => {}
+        }
+    }
+
     seats::assign_roles(&mut columns);
     columns
 }

@@ -15,8 +15,13 @@ pub(crate) fn apply_prices(
     plan: &Plan,
     parsed: &ParsedPrices,
 ) -> Result<(Plan, BTreeMap<String, Prices>), ImportError> {
+    // A chain's table also prices the categories of other halls.
+    let is_for_plan = |line: &&PriceLine| match &line.of {
+        PriceTarget::Category(name) => plan.seating.categories.iter().any(|it| it.name == *name),
+        PriceTarget::Seat(_) => true,
+    };
     let priced = |indexes: &[usize]| {
-        let lines = Vec::from_iter(indexes.iter().map(|at| &parsed.lines[*at]));
+        let lines = Vec::from_iter(indexes.iter().map(|at| &parsed.lines[*at]).filter(is_for_plan));
         apply_lines(plan.clone(), &parsed.ticket_types, &lines)
     };
     let standard = priced(&parsed.standard_lines)?;
@@ -25,21 +30,6 @@ pub(crate) fn apply_prices(
         bands.insert(name.clone(), priced(indexes)?.details.prices());
     }
     Ok((standard, bands))
-}
-
-impl ParsedPrices {
-    /// Returns the amounts of the merged `standard` prices that the table does not state.
-    pub(crate) fn omitted_from(&self, mut standard: Prices) -> Prices {
-        for PriceLine { of: target, ticket_type, .. } in self.standard_lines.iter().map(|at| &self.lines[*at])
-        {
-            match (target, other_type(&mut standard.ticket_types, ticket_type.as_deref())) {
-                (PriceTarget::Seat(seat), _) => standard.seat_prices.remove(seat),
-                (PriceTarget::Category(name), Some(other)) => other.category_prices.remove(name),
-                (PriceTarget::Category(name), None) => standard.category_prices.remove(name),
-            };
-        }
-        standard
-    }
 }
 
 /// Finds the ticket type called `name`, unless it is the default, whose prices are the categories' own.

@@ -6,6 +6,7 @@ use usher_events::plan::{Money, Plan};
 
 use super::backslash::Backslash;
 use super::columns::{self, Column, PriceHeading, PriceLayout};
+use super::groups::TableSource;
 use super::heading::ColumnRole;
 use super::seats::SeatIndex;
 use super::table::PriceTable;
@@ -15,7 +16,7 @@ use super::{
 };
 use crate::cause::Cause;
 use crate::files::{ImportError, MAX_ERRORS};
-use crate::sheet::{Row, Sheet};
+use crate::sheet::Row;
 
 /// Maximum number of ticket types, the same as a plan may have.
 const MAX_TICKET_TYPES: usize = 20;
@@ -39,7 +40,7 @@ pub(super) struct PriceReader<'a> {
 }
 
 impl PriceReader<'_> {
-    pub(super) fn read(&self, sheet: &Sheet) -> ParsedPrices {
+    pub(super) fn read(&self, sheet: &TableSource<'_>) -> ParsedPrices {
         if !uncategorised::is_chosen(self.mapping) {
             let read = self.read_with_names(sheet).unwrap_or_else(ParsedPrices::from_error);
             if read.errors.is_empty() || self.mapping.name_column.is_some() {
@@ -51,7 +52,7 @@ impl PriceReader<'_> {
         uncategorised::read(self, sheet).unwrap_or_else(no_prices)
     }
 
-    fn read_with_names(&self, sheet: &Sheet) -> Result<ParsedPrices, ImportError> {
+    fn read_with_names(&self, sheet: &TableSource<'_>) -> Result<ParsedPrices, ImportError> {
         let table = PriceTable::read(sheet, self.plan_names, self.mapping)?;
         let columns = columns::table_columns(&table, self.plan_names);
         self.read_rows(&PriceLayout::detect(&table, &columns, self.plan_names, self.mapping)?, &[])

@@ -1,13 +1,13 @@
 //! Splits a table into its heading, its rows of prices, and the titles, totals and footnotes around them.
 
+use super::groups::TableSource;
 use super::heading::{self, ColumnRole, TOTAL_WORDS};
 use super::{PlanNames, TableMapping, amount, uncategorised, unused};
 use crate::cause::Cause;
 use crate::files::ImportError;
 use crate::remarks;
-use crate::sheet::{Row, SAMPLE_ROWS, Sheet};
+use crate::sheet::{Row, SAMPLE_ROWS};
 
-const MAX_COLUMNS: usize = 100;
 const WORD_SEPARATORS: [char; 6] = [' ', ',', ';', '\t', '|', ':'];
 const FOOTNOTE_MARKS: [char; 5] = ['※', '*', '#', '†', '('];
 
@@ -118,12 +118,12 @@ pub(super) struct PriceTable {
 
 impl PriceTable {
     pub(super) fn read(
-        sheet: &Sheet,
+        sheet: &TableSource<'_>,
         names: &PlanNames,
         mapping: &TableMapping,
     ) -> Result<Self, ImportError> {
         let fits = |row: &Row| row.names_category_or_seat(names) || row.is_price_row(names);
-        let (separator, mut above) = sheet.rows(MAX_COLUMNS, fits)?;
+        let (separator, mut above) = sheet.rows(fits)?;
         let width = above.iter().map(Row::width).max().unwrap_or(0);
         let (first, has_head) = find_first_price_row(&above, names);
         let below = above.split_off(first);

@@ -1,13 +1,14 @@
 //! Reads a price list that names no seat category: ticket types, price bands or both.
 
 use super::columns::{self, Column, PriceLayout};
+use super::groups::TableSource;
 use super::heading::{self, ColumnRole, is_in_word_list, mentions};
 use super::reader::PriceReader;
 use super::table::PriceTable;
 use super::{ParsedPrices, PlanNames, PriceTarget, TableMapping, amount, bands, unused};
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingCandidate, MappingField};
-use crate::sheet::{Row, Sheet};
+use crate::sheet::Row;
 
 /// The value of `--name-column` that applies the prices to all categories.
 const ALL_CATEGORIES: &str = "none";
@@ -41,7 +42,7 @@ pub(super) fn has_types(column: &Column<'_>) -> bool {
 }
 
 /// Returns `None` if the table is not such a list, so that a misspelt category is still reported as one.
-pub(super) fn read(reader: &PriceReader<'_>, sheet: &Sheet) -> Option<ParsedPrices> {
+pub(super) fn read(reader: &PriceReader<'_>, sheet: &TableSource<'_>) -> Option<ParsedPrices> {
     let no_names = PlanNames::default();
     let table = PriceTable::read(sheet, &no_names, reader.mapping).ok()?;
     let columns = columns::table_columns(&table, &no_names);

@@ -1,39 +1,35 @@
-//! Compares a schedule with an opening's showings. A showing is identified by its hall and its start, so that one
-//! entered by hand is recognised whatever its id.
+//! Compares a schedule with an opening's showings. A showing is identified by the hall and start with which it was
+//! imported, or else by those that it has, so that one entered by hand is recognised whatever its id.
 
 mod decisions;
-mod mistyped_bands;
+mod matching;
 mod omitted;
 mod overlaps;
 mod planning;
 mod pricing;
-mod table;
+mod staff_changes;
 
 use std::collections::{HashMap, HashSet};
 
 use jiff::civil::Date;
-use usher_events::calendar::is_fixed_offset;
+use usher_events::calendar::{business_day_at, is_fixed_offset};
+use usher_events::prices::PriceBasis;
 use usher_events::time::Timestamp;
 
 use super::films::{apply_film, is_same_film, is_same_film_in_any_format};
 use super::halls::{BandNames, Halls, Location, Room};
+use super::marks::{Digest, Mark, RowMark, minute};
 use super::names::{ShownPlaces, hall_key, name_key, shortened, unique_id};
+use super::options::TablePurpose;
 use super::rows::Entry;
 use super::running_times::RunningTimes;
 use super::size::{MAX_SHOWINGS_MB, ResultSize};
 use super::standards::Standards;
 use super::times::{LocalTimes, named_zone, wall_clock};
 use super::warnings::Warnings;
-use super::{
-    Change, Hall, MAX_SHOWINGS, Programme, ScheduleCheck, ScheduleLine, ScheduleOptions, ScheduledShowing,
-};
+use super::{Change, Hall, MAX_SHOWINGS, Programme, ScheduleCheck, ScheduleOptions, ScheduledShowing};
 use crate::cause::Cause;
 use crate::files::ImportError;
-
-/// A row that starts within this time of an existing showing of the same film in the same hall reschedules that
-/// showing instead of adding one.
-const MAX_MOVE_MS: i64 = 60 * MINUTE_MS;
-const MINUTE_MS: i64 = 60_000;
 
 /// A schedule row whose hall, time zone and timestamps have been resolved.
 struct Placed<'a> {
@@ -46,6 +42,17 @@ struct Placed<'a> {
     ends_at: Option<Timestamp>,
     /// The end by the film's other showings, in the file or else in the opening.
     usual_end: Option<Timestamp>,
+    /// The band as the table spells it. `None` if the file has no band column, and empty for the standard prices.
+    band: Option<String>,
+    /// True if the band's cell says to leave an existing showing's prices as they are.
+    keeps_prices: bool,
+    mark: RowMark,
+}
+
+impl Placed<'_> {
+    fn venue(&self) -> Option<String> {
+        self.location.hall.and_then(|hall| hall.venue.clone()).or(self.entry.venue.clone())
+    }
 }
 
 pub(super) struct Comparison<'a> {
@@ -58,6 +65,10 @@ pub(super) struct Comparison<'a> {
     warnings: Warnings<'a>,
     /// The opening's showings in each physical hall, as indexes into `programme.showings`.
     by_room: HashMap<Room, Vec<usize>>,
+    /// The showings that have a mark, by the hall that they were imported into.
+    by_marked_room: HashMap<Digest, Vec<(usize, Mark)>>,
+    /// True if the rows get the table's prices as an event's own.
+    is_one_off: bool,
     /// The region of each venue of a published opening, by normalised name. A draft gets its regions later.
     regions: HashMap<String, &'a String>,
     matched: HashSet<usize>,
@@ -71,6 +82,8 @@ impl<'a> Comparison<'a> {
     pub(super) fn new(programme: &'a Programme, options: &'a ScheduleOptions, entries: &[Entry]) -> Self {
         let halls = Halls::new(programme, entries);
         let mut by_room = HashMap::<_, Vec<_>>::new();
+        let places = ShownPlaces::new(programme);
+        let mut by_marked_room = HashMap::<_, Vec<_>>::new();
         let mut regions = HashMap::new();
         for (at, showing) in programme.showings.iter().enumerate() {
             let room = halls.room_of(showing);
@@ -80,17 +93,24 @@ impl<'a> Comparison<'a> {
                 regions.insert(room.0.clone(), region);
             }
             by_room.entry(room).or_default().push(at);
+            if let Some(mark) = Mark::of(showing, places.hall(showing)) {
+                by_marked_room.entry(mark.row.room).or_default().push((at, mark));
+            }
         }
 
         Self {
             programme,
             options,
             halls,
-            places: ShownPlaces::new(programme),
+            places,
             bands: BandNames::new(programme),
             standards: Standards::new(programme),
             warnings: Warnings::new(programme),
             by_room,
+            by_marked_room,
+            is_one_off: options.table_purpose() == Some(TablePurpose::OneOff)
+                && !programme.draft
+                && programme.halls.iter().any(|hall| hall.table_standard().is_some()),
             regions,
             matched: HashSet::new(),
             ids: programme.showings.iter().map(|showing| showing.showing.clone()).collect(),
@@ -103,11 +123,11 @@ impl<'a> Comparison<'a> {
         let mut rows = self.place(entries, times);
         self.find_usual_ends(&mut rows);
 
-        let mut matches: Vec<_> = rows.iter().map(|row| self.match_by_start(row)).collect();
-        for is_match in [is_same_film, is_same_film_in_any_format] {
-            for (row, found) in rows.iter().zip(&mut matches).filter(|(row, _)| row.starts_at > now) {
-                *found = found.or_else(|| self.match_moved(row, now, is_match));
-            }
+        let matches = self.match_rows(&rows, now);
+
+        for row in rows.iter().filter(|row| row.starts_at > now) {
+            let day = business_day_at(row.starts_at, Some(&row.zone));
+            row.location.hall.into_iter().for_each(|hall| self.standards.add_day_in_file(hall, day));
         }
 
         let mut lines = Vec::new();
@@ -116,9 +136,6 @@ impl<'a> Comparison<'a> {
             let line = self.line(row, found.map(|at| &self.programme.showings[at]), now);
             if size.add(&line).is_err() {
                 return too_large();
-            }
-            if line.change == Change::New || line.fields.contains(&"prices") {
-                self.check_priced(&line.showing, row);
             }
             lines.push(line);
         }
@@ -130,7 +147,8 @@ impl<'a> Comparison<'a> {
             .partition(|at| self.options.remove_omitted && self.is_removable(&self.programme.showings[*at]));
 
         self.warnings.name_halls(&self.halls.new);
-        self.warnings.check_sale_end(lines.iter().filter(|it| it.is_imported()).map(|it| &it.showing));
+        let changed = lines.iter().filter(|it| matches!(it.change, Change::New | Change::Changed));
+        self.warnings.check_sale_end(changed.map(|it| &it.showing));
 
         let added = lines.iter().filter(|it| it.change == Change::New).count();
         // In a published opening, a removed showing is only cancelled, so it still counts towards the limit.
@@ -150,27 +168,27 @@ impl<'a> Comparison<'a> {
         };
 
         self.errors.extend(self.overlap_errors(&check, now));
+        self.compare_table(&mut check);
         self.check_answered_ids();
         self.errors.sort_by_key(|error| error.line);
         if self.errors.is_empty() && self.plan_requests(&mut check).is_err() {
             return too_large();
         }
 
-        let (warnings, notes) = self.warnings.finish();
-        ScheduleCheck { new_halls: self.halls.new, faults: self.errors, warnings, notes, ..check }
+        let warnings = self.warnings.finish();
+        ScheduleCheck { new_halls: self.halls.new, faults: self.errors, warnings, ..check }
     }
 
     fn find_usual_ends(&self, rows: &mut [Placed<'a>]) {
-        let titles = |entry: &'a Entry| [&entry.title].into_iter().chain(entry.titles.values());
         let in_opening = RunningTimes::of(&self.programme.showings);
         let mut in_file = RunningTimes::default();
         for row in &*rows {
-            in_file.add(titles(row.entry), row.starts_at, row.ends_at);
+            in_file.add_row(row.entry, row.starts_at, row.ends_at);
         }
 
         for row in rows.iter_mut().filter(|row| row.ends_at.is_none()) {
             let mut sources = [&in_file, &in_opening].into_iter();
-            row.usual_end = sources.find_map(|times| times.end(titles(row.entry), row.starts_at));
+            row.usual_end = sources.find_map(|times| times.end_of_row(row.entry, row.starts_at));
         }
     }
 
@@ -212,9 +230,19 @@ impl<'a> Comparison<'a> {
 
             match times.in_zone(entry, &zone, options.repeated_times) {
                 Ok((starts_at, ends_at)) => {
-                    let zone = zone.iana_name().unwrap_or(name).to_owned();
-                    let date = times.date;
-                    rows.push(Placed { entry, location, zone, date, starts_at, ends_at, usual_end: None });
+                    let band = entry.band.as_deref().map(|written| self.bands.resolve(written));
+                    rows.push(Placed {
+                        entry,
+                        date: times.date_in(&zone),
+                        zone: zone.iana_name().unwrap_or(name).to_owned(),
+                        starts_at,
+                        ends_at,
+                        usual_end: None,
+                        keeps_prices: entry.band.as_deref().is_some_and(|it| self.bands.means_current(it)),
+                        mark: self.row_mark(entry, &location, band.as_deref(), (starts_at, ends_at)),
+                        band,
+                        location,
+                    });
                 }
                 Err(error) => self.errors.push(error.at_line(entry.line)),
             }
@@ -228,72 +256,6 @@ impl<'a> Comparison<'a> {
             self.report_once(self.halls.unknown_hall_error(entry), entry);
         }
         Some(location)
-    }
-
-    fn unmatched_in(&self, room: &Room) -> impl Iterator<Item = (usize, &'a ScheduledShowing)> {
-        let indexes = self.by_room.get(room).into_iter().flatten().filter(|at| !self.matched.contains(at));
-        indexes.map(|at| (*at, &self.programme.showings[*at]))
-    }
-
-    /// Finds the existing showing with the row's hall and start. A cancelled showing matches only a row with the same
-    /// film, because another film may take its slot. Of showings that share the hall, the plan tells which is meant.
-    fn match_by_start(&mut self, row: &Placed<'_>) -> Option<usize> {
-        let indexes = self.by_room.get(&row.location.room)?.iter();
-        let (at, _) = indexes
-            .map(|at| (*at, &self.programme.showings[*at]))
-            .filter(|(at, old)| is_same_minute(old.starts_at, row.starts_at) && !self.matched.contains(at))
-            .filter(|(_, old)| !old.cancelled || is_same_film(old, row.entry))
-            .min_by_key(|(_, old)| {
-                (old.cancelled, !is_same_film(old, row.entry), old.plan != row.location.plan, old.sale_ended)
-            })?;
-        self.matched.insert(at);
-        Some(at)
-    }
-
-    fn match_moved(
-        &mut self,
-        row: &Placed<'_>,
-        now: Timestamp,
-        is_match: fn(&ScheduledShowing, &Entry) -> bool,
-    ) -> Option<usize> {
-        let near = self.unmatched_in(&row.location.room).filter(|(_, old)| {
-            old.starts_at.ms_since(row.starts_at).abs() <= MAX_MOVE_MS
-                && old.starts_at > now
-                && !old.cancelled
-                && is_match(old, row.entry)
-        });
-        let [(at, _)] = near.collect::<Vec<_>>()[..] else { return None };
-        self.matched.insert(at);
-        Some(at)
-    }
-
-    fn line(&mut self, row: &Placed<'_>, old: Option<&ScheduledShowing>, now: Timestamp) -> ScheduleLine {
-        let current = old.cloned().unwrap_or_else(|| self.new_showing(row));
-        let proposed = old
-            .filter(|old| row.starts_at > now && self.affects_buyers(old, row))
-            .map(|old| Box::new(with_row(old.clone(), row)));
-        let line = |change, fields, showing| ScheduleLine {
-            line: row.entry.line,
-            change,
-            fields,
-            showing,
-            proposed: proposed.clone(),
-            keeps_own_prices: false,
-        };
-
-        if let Some(change) = self.reason_to_skip(&current, proposed.as_deref(), row, now) {
-            return line(change, Vec::new(), current);
-        }
-
-        let mut showing = with_row(current, row);
-        let keeps_own_prices = self.apply_prices(&mut showing, old, row);
-        let fields = old.map(|old| changed_fields(old, &showing, self.programme.draft)).unwrap_or_default();
-        let change = match old {
-            None => Change::New,
-            Some(_) if fields.is_empty() => Change::Unchanged,
-            Some(_) => Change::Changed,
-        };
-        ScheduleLine { keeps_own_prices, ..line(change, fields, showing) }
     }
 
     fn new_showing(
@@ -339,35 +301,34 @@ fn too_large() -> ScheduleCheck {
     ScheduleCheck { faults: vec![error], ..ScheduleCheck::default() }
 }
 
-/// A schedule has no seconds, so they are not a difference.
-fn is_same_minute(one: Timestamp, other: Timestamp) -> bool {
-    one.0.div_euclid(MINUTE_MS) == other.0.div_euclid(MINUTE_MS)
-}
-
 /// Applies a row's film, times and venue. Fields that the file does not provide keep their values, except that
 /// another film does not inherit the end.
 fn with_row(mut showing: ScheduledShowing, row: &Placed<'_>) -> ScheduledShowing {
-    let Placed { entry, location, starts_at, ends_at, .. } = row;
+    let Placed { entry, starts_at, ends_at, .. } = row;
     if ends_at.is_none() && !is_same_film(&showing, entry) && !is_same_film_in_any_format(&showing, entry) {
         showing.ends_at = None;
     }
     apply_film(&mut showing, entry);
 
-    if !is_same_minute(showing.starts_at, *starts_at) {
+    if minute(showing.starts_at) != minute(*starts_at) {
         showing.ends_at = showing.ends_at.map(|end| Timestamp(end.0 + starts_at.ms_since(showing.starts_at)));
         showing.starts_at = *starts_at;
     }
-    if let Some(end) = ends_at.filter(|end| showing.ends_at.is_none_or(|old| !is_same_minute(old, *end))) {
+    if let Some(end) = ends_at.filter(|end| showing.ends_at.is_none_or(|old| minute(old) != minute(*end))) {
         showing.ends_at = Some(end);
     }
     showing.ends_at = showing.ends_at.or(row.usual_end);
 
-    showing.venue = showing.venue.or(location.hall.and_then(|it| it.venue.clone())).or(entry.venue.clone());
+    showing.venue = showing.venue.or_else(|| row.venue());
     showing.cancelled = false;
     showing
 }
 
 fn changed_fields(old: &ScheduledShowing, new: &ScheduledShowing, is_draft: bool) -> Vec<&'static str> {
+    // Recording a basis is no reason to change a showing, unless a rise would otherwise mistake an event's prices.
+    let needs_basis = old.price_basis.is_some() || new.price_basis == Some(PriceBasis::Own);
+    let has_new_basis = needs_basis && !is_draft && old.price_basis != new.price_basis;
+
     let fields = [
         ("title", old.title != new.title),
         ("titles", old.titles != new.titles),
@@ -376,9 +337,11 @@ fn changed_fields(old: &ScheduledShowing, new: &ScheduledShowing, is_draft: bool
         ("distributor", old.distributor != new.distributor),
         ("starts_at", old.starts_at != new.starts_at),
         ("ends_at", old.ends_at != new.ends_at),
+        ("plan", old.plan != new.plan),
         ("venue", old.venue != new.venue),
         ("cancelled", old.cancelled != new.cancelled),
         ("prices", old.prices != new.prices),
+        ("price_basis", has_new_basis && old.prices == new.prices),
         ("band", is_draft && old.band.as_deref().unwrap_or("") != new.band.as_deref().unwrap_or("")),
     ];
     fields.into_iter().filter_map(|(name, differs)| differs.then_some(name)).collect()

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use serde_json::{Map, Value, json};
 use usher_events::ids::{PlanName, ShowingId};
 use usher_events::plan::{Plan, Showing};
+use usher_events::prices::PriceBasis;
 use usher_events::time::Timestamp;
 use usher_halls::legacy::HallRecord;
 use usher_halls::{Block, HallHistory, LaterStandard, StatedHall, stated_halls};
@@ -82,7 +83,10 @@ pub(super) fn draft_halls(draft: &mut OpeningContent, now: Timestamp) -> Vec<Sta
         let hall = Hall::from_plan(&it.plan, draft.plans.get(&it.plan)?);
         Some(((it.plan.clone(), venue_key(it.venue.as_ref())), (hall, &it.standard)))
     }));
-    for showing in draft.showings.iter_mut().filter(|showing| showing.prices.is_empty()) {
+    let gets_standard = |showing: &&mut ScheduledShowing| {
+        showing.prices.is_empty() && showing.price_basis.as_ref().is_none_or(|it| *it == PriceBasis::Standard)
+    };
+    for showing in draft.showings.iter_mut().filter(gets_standard) {
         if let Some((hall, standard)) =
             standards.get(&(showing.plan.clone(), venue_key(showing.venue.as_ref())))
         {
@@ -105,9 +109,8 @@ pub(super) fn keep_prices(
     let own_prices = |showing: &ScheduledShowing| {
         let standard = standards.of(showing)?;
         let hall = standard.hall;
-        let is_stated = gets_standard(hall)
-            || !standard.is_before_later_change(showing)
-            || !standard.overrides().is_empty();
+        let is_stated =
+            gets_standard(hall) || !standard.is_in_period(showing, None) || !standard.overrides().is_empty();
         let plan = || written.get(&hall.plan).map_or_else(|| hall.prices.clone(), |it| it.details.prices());
         (is_stated && showing.prices.is_empty()).then(|| plan_prices_as_own(&plan()))
     };

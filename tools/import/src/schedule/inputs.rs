@@ -6,10 +6,11 @@ use std::path::{Path, PathBuf};
 use std::str::FromStr;
 use std::sync::Arc;
 
-use usher_events::plan::{Category, Plan};
+use usher_events::plan::Plan;
 use usher_events::prices::Prices;
 
 use super::chain::VenueRows;
+use super::shared_prices::PriceFileCache;
 use super::size::check_name_lengths;
 use super::{Hall, ScheduleError, ScheduleOptions, preview};
 use crate::CheckError;
@@ -28,10 +29,12 @@ pub struct ImportFiles {
     /// Add a hall from a plan file, unless the opening already has it. NAME defaults to the file's name. Repeatable.
     #[arg(long = "hall", value_name = "[[VENUE/]NAME=]FILE")]
     pub(super) halls: Vec<HallFile>,
-    /// Price table for all halls: the standard prices, and those of the schedule's bands. Say what it is for with
-    /// --new-standard, --one-off-prices or --bands-only.
+    /// Price table: the standard prices, and those of the schedule's bands. It can name halls in `Venue` and `Hall`
+    /// columns. If its standard prices are not a hall's, add --new-standard, --one-off-prices or --bands-only.
     #[arg(long, value_name = "FILE")]
     pub(super) prices: Option<PathBuf>,
+    #[arg(skip)]
+    pub(super) price_file: PriceFileCache,
     #[command(flatten)]
     pub(super) options: ScheduleOptions,
     #[command(flatten, next_help_heading = "Reading halls and the price table")]
@@ -89,7 +92,7 @@ impl EncodingNotes {
     }
 
     fn valid_plan(&mut self, result: &mut ImportResult, file: &Path) -> Result<Plan, ScheduleError> {
-        self.add(file, result.prices_encoding.as_ref().or(result.plan_encoding.as_ref()));
+        self.add(file, result.plan_encoding.as_ref());
         let plan = result.plan.take().filter(|_| result.faults.is_empty());
         plan.ok_or_else(|| self.error(file, std::mem::take(&mut result.faults)))
     }
@@ -120,57 +123,6 @@ pub(super) fn set_prices(plan: &mut Plan, prices: Prices) {
         (prices.category_prices, prices.seat_prices, prices.ticket_types);
 }
 
-/// The price table given with `--prices`, which applies to all halls.
-pub(super) struct SharedPrices<'a> {
-    hints: &'a PriceHints,
-    mapping: &'a TableMapping,
-    table: Option<(&'a Path, Vec<u8>)>,
-    /// The price categories of all halls together, because the shared price table may name a category that only some
-    /// halls have.
-    categories: BTreeMap<String, Category>,
-}
-
-impl<'a> SharedPrices<'a> {
-    pub(super) fn read<'p>(
-        file: Option<&'a Path>,
-        hints: &'a PriceHints,
-        mapping: &'a TableMapping,
-        plans: impl Iterator<Item = &'p Plan>,
-    ) -> Result<Self, ScheduleError> {
-        let table = match file {
-            Some(file) => Some((file, read_file(file)?)),
-            None => None,
-        };
-        let categories = plans.flat_map(|plan| &plan.seating.categories);
-        let categories = categories.map(|category| (category.name.clone(), category.clone())).collect();
-        Ok(Self { hints, mapping, table, categories })
-    }
-
-    /// Gives `hall` the prices of each band, with the standard ones under the empty name. What the table omits keeps
-    /// its `current` price.
-    pub(super) fn read_for(
-        &self,
-        hall: &mut Hall,
-        plan: &Plan,
-        current: &Prices,
-        encodings: &mut EncodingNotes,
-    ) -> Result<(), ScheduleError> {
-        let Some((file, table)) = &self.table else { return Ok(()) };
-        let mut widened = plan.clone();
-        set_prices(&mut widened, current.merged_over(&plan.details.prices()));
-        widened.seating.categories = self.categories.values().cloned().collect();
-        let json = serde_json::to_vec(&widened)?;
-        let Self { hints, mapping, .. } = *self;
-        let mut result = ImportResult::read(&json, Some(table), hints, mapping);
-        let standard = hall.restricted(encodings.valid_plan(&mut result, file)?.details.prices());
-
-        hall.inherited = crate::prices::read(table, &widened, hints, mapping).omitted_from(standard.clone());
-        hall.bands = result.bands;
-        hall.bands.insert(String::new(), standard);
-        Ok(())
-    }
-}
-
 impl Hall {
     pub(super) fn from_plan(name: &str, plan: &Plan) -> Self {
         let prices = plan.details.prices();
@@ -189,8 +141,13 @@ impl Hall {
             hall_name: None,
             categories: seats().map(|seat| seat.category.clone()).collect(),
             unpriced: unpriced.map(|seat| seat.category.clone()).collect(),
+            seat_categories: seats()
+                .filter(|seat| prices.seat_prices.contains_key(&seat.seat_guid))
+                .map(|seat| (seat.seat_guid.clone(), seat.category.clone()))
+                .collect(),
             prices,
             bands: BTreeMap::new(),
+            price_group: Default::default(),
             remembered_bands: BTreeSet::new(),
             remembered_standard: None,
             is_new: false,
@@ -198,7 +155,7 @@ impl Hall {
             time_zone: None,
             region: None,
             origin: None,
-            inherited: Prices::default(),
+            is_priced_by_table: false,
             inherited_facts: Default::default(),
         }
     }

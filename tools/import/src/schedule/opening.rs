@@ -19,8 +19,8 @@ use super::prepared_halls::{PreparedHalls, ScheduledHalls};
 use super::requests::{PlannedRequest, new_showing_body, patch_body};
 use super::rows::Entry;
 use super::{
-    Change, FileEntries, KnownFilm, MAX_SHOWINGS, ScheduleCheck, ScheduledShowing, TemplateLanguage,
-    Templates, open_table, preview,
+    Change, FileEntries, KnownFilm, MAX_SHOWINGS, ReplacedStandard, ScheduleCheck, ScheduledShowing,
+    TemplateLanguage, Templates, open_table, preview,
 };
 use crate::prices::TableMapping;
 
@@ -34,6 +34,17 @@ pub enum ScheduleError {
     Invalid(String),
     #[error("expected an opening's JSON with `plans`, `details` and `showings`: {0}")]
     Json(#[from] serde_json::Error),
+}
+
+impl ScheduleError {
+    /// Fails if there are any `problems` with prices, each of which has its answer.
+    pub(super) fn unless_empty(problems: impl IntoIterator<Item = String>) -> Result<(), Self> {
+        let lines = String::from_iter(problems.into_iter().map(|problem| format!("\nwarning: {problem}")));
+        if lines.is_empty() {
+            return Ok(());
+        }
+        Err(Self::Invalid(format!("nothing was changed, because a price may be wrong{lines}")))
+    }
 }
 
 /// An opening's plans, by name, and its showings.
@@ -88,11 +99,15 @@ pub struct ImportContext {
 #[derive(Debug)]
 pub struct PlannedImport {
     pub import: ScheduleImport,
-    /// Each warning with its remedy, for a terminal.
+    /// The preview without its list of showings, its notes and its totals.
+    pub summary: String,
+    /// Each warning with its remedy, for a terminal. None is about prices, because those are errors.
     pub warnings: Vec<String>,
     /// The notes, which the preview has too.
     pub notes: Vec<String>,
     pub requests: Vec<PlannedRequest>,
+    /// For [`super::check_replaced_standards`].
+    pub replaced_standards: Vec<ReplacedStandard>,
 }
 
 impl PlannedImport {
@@ -135,7 +150,7 @@ impl ImportContext {
         let mut prepared = PreparedImport { schedule, files, mapping, now, halls, region: self.region };
         if let Some(earlier) = self.earlier {
             let venues = VenuesInFile::new(&prepared.entries());
-            prepared.halls.add_earlier(earlier, &venues, &files.options);
+            prepared.halls.add_earlier(earlier, &venues);
         }
         Ok(prepared)
     }
@@ -221,15 +236,17 @@ impl<'a> PreparedImport<'a> {
         if let Some(region) = &region {
             halls.set_region(region, &mut check);
         }
-        halls.check_prices(&check, files.options.table_purpose());
+        let of_check = check.warnings.iter().filter(|it| it.is_about_prices).map(preview::warning);
+        ScheduleError::unless_empty(halls.price_problems(&check, files).into_iter().chain(of_check))?;
+
         halls.notes.extend(std::mem::take(&mut halls.encodings).into_notes());
         halls.notes.extend(halls.unused_files(&check));
         halls.notes.extend(preview::left_out_of_new_standard(&check, &halls.programme, now));
-        halls.notes.extend(check.notes.iter().map(preview::warning));
 
         let summary = preview::summary(&check, &halls, &files.options);
-        let preview =
-            halls.describe_files(&check) + &preview::describe(&check, &halls.programme, &halls.notes);
+        let new_halls = halls.describe_files(&check);
+        let full_summary = format!("{summary}{new_halls}{}", preview::close_start_warnings(&check).concat());
+        let preview = new_halls + &preview::describe(&check, &halls.programme, &halls.notes);
         let mut warnings = std::mem::take(&mut halls.warnings);
         warnings.extend(check.warnings.iter().map(preview::warning));
 
@@ -249,9 +266,17 @@ impl<'a> PreparedImport<'a> {
             requests.sort_by_key(|request| request.stage);
         }
 
+        let replaced_standards = std::mem::take(&mut check.replaced_standards);
         let mut import = ScheduleImport::new(preview, check, plans, facts);
         import.changed_showings.extend(kept_prices);
-        let mut planned = PlannedImport { import, warnings, notes: halls.notes, requests };
+        let mut planned = PlannedImport {
+            import,
+            summary: full_summary,
+            warnings,
+            notes: halls.notes,
+            requests,
+            replaced_standards,
+        };
         if !planned.is_empty() {
             planned.import.preview.insert_str(0, &summary);
         }
@@ -303,7 +328,7 @@ impl ScheduleImport {
         for line in check.showings {
             if line.change == Change::New {
                 import.new_showings.push(new_showing_body(&line.showing));
-            } else if line.change == Change::Changed {
+            } else if line.needs_patch() {
                 import.changed_showings.push((line.showing.showing.clone(), patch_body(&line)));
             }
         }
@@ -341,6 +366,7 @@ impl ScheduleImport {
         showings.retain_mut(|showing| {
             let id = showing.get("showing").and_then(Value::as_str).unwrap_or_default().to_owned();
             showing.extend(changes.remove(&id).unwrap_or_default());
+            showing.retain(|_, value| !value.is_null());
             !self.removed_showings.contains(&id)
         });
         showings.extend(self.new_showings);

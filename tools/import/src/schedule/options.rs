@@ -53,6 +53,14 @@ pub(super) enum SoldShowings {
     Change,
 }
 
+/// What to do with a row that would undo what staff have changed in its showing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, clap::ValueEnum, utoipa::ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum StaffChanges {
+    Keep,
+    Overwrite,
+}
+
 /// The time zone, and the answers to the questions that a file raises.
 #[derive(Debug, Clone, Default, Deserialize, clap::Args, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -87,16 +95,20 @@ pub struct ScheduleOptions {
     /// own.
     #[arg(long)]
     pub(super) sold_showings: Option<SoldShowings>,
+    /// Whether changed rows replace what staff have changed, in all showings that have no answer of their own.
+    /// `overwrite` also restores the showings whose rows have not changed.
+    #[arg(long)]
+    pub(super) staff_changes: Option<StaffChanges>,
     /// Remove the showings that the file does not list, on the days that it covers in each hall, unless they have booked
     /// or held seats. In a published opening, they are cancelled.
     #[arg(long)]
     #[serde(default, deserialize_with = "deserialize_switch")]
     pub(super) remove_omitted: bool,
-    /// Ids of showings to leave as they are, whatever the file says. They take precedence over `sold_showings`.
+    /// Ids of showings to leave as they are, whatever the file says. They take precedence over the answers for all.
     #[arg(long = "keep", value_name = "SHOWING", value_delimiter = ',')]
     #[serde(default)]
     pub(super) keep_showings: Vec<String>,
-    /// Ids of showings to change as the file says, although they have bookings or are cancelled.
+    /// Ids of showings to change as the file says, although they have bookings, or staff have changed or cancelled them.
     #[arg(long = "change", value_name = "SHOWING", value_delimiter = ',')]
     #[serde(default)]
     pub(super) change_showings: Vec<String>,
@@ -114,7 +126,8 @@ pub struct ScheduleOptions {
     #[arg(long, conflicts_with_all = ["one_off_prices", "bands_only"])]
     #[serde(default, deserialize_with = "deserialize_switch")]
     new_standard: bool,
-    /// Apply the price table only to the file's showings, and leave the halls' standard prices as they are.
+    /// Apply the price table only to the file's showings, which then sell nothing that it omits. The halls' standard
+    /// prices stay as they are.
     #[arg(long, conflicts_with = "bands_only")]
     #[serde(default, deserialize_with = "deserialize_switch")]
     one_off_prices: bool,
@@ -122,6 +135,10 @@ pub struct ScheduleOptions {
     #[arg(long)]
     #[serde(default, deserialize_with = "deserialize_switch")]
     bands_only: bool,
+    /// Accept rows of the price table whose venue or hall matches no hall, although halls take their prices from it.
+    #[arg(long)]
+    #[serde(skip)]
+    pub(super) ignore_unused_rows: bool,
     /// Accept halls that have no prices at all, because your shop states every amount.
     #[arg(long)]
     #[serde(default, deserialize_with = "deserialize_switch")]

@@ -18,15 +18,12 @@ use super::blocks;
 use super::draft_facts::draft_halls;
 use super::facts::Facts;
 use super::halls::{VenuesInFile, venue_key};
-use super::inputs::{EncodingNotes, HallFile, ImportFiles, SharedPrices, read_hall, set_prices};
+use super::inputs::{EncodingNotes, HallFile, read_hall, set_prices};
 use super::names::{hall_key, hall_slug, name_key, shortened, stated_name_keys, unique_id};
 use super::next_opening::{EarlierHall, EarlierOpening, add_layout_blocks, match_blocks};
-use super::options::TablePurpose;
 use super::other_openings::{OtherOpening, renamed_halls};
-use super::standards::{PriceDoubt, Standards};
-use super::{
-    Hall, OpeningContent, Programme, ScheduleCheck, ScheduleError, ScheduleOptions, ScheduledShowing,
-};
+use super::standards::PriceDoubt;
+use super::{Hall, OpeningContent, Programme, ScheduleCheck, ScheduleError, ScheduledShowing};
 use crate::prices::TableMapping;
 use crate::text::sanitize;
 
@@ -144,12 +141,7 @@ impl PreparedHalls {
     }
 
     /// Adds the earlier opening's halls, and updates those that the draft has already.
-    pub(super) fn add_earlier(
-        &mut self,
-        opening: EarlierOpening,
-        venues: &VenuesInFile,
-        options: &ScheduleOptions,
-    ) {
+    pub(super) fn add_earlier(&mut self, opening: EarlierOpening, venues: &VenuesInFile) {
         let id = opening.id.clone();
         let halls = opening.halls();
         let existing = Vec::from_iter(halls.iter().map(|it| self.counterpart(&it.stated, &halls, venues)));
@@ -160,9 +152,7 @@ impl PreparedHalls {
                 continue;
             };
 
-            if options.table_purpose() == Some(TablePurpose::BandsOnly) {
-                self.price_new_layout(at, &earlier.plan);
-            }
+            self.price_new_layout(at, &earlier.plan);
             self.earlier_standards.push((at, earlier.stated.standard.clone()));
             self.update(at, &earlier.stated);
             self.inherit_later_prices(at, &earlier.stated.standard);
@@ -205,7 +195,12 @@ impl PreparedHalls {
         let standard = Standard::of_plan(plan.details.prices());
         let hall = self.add(shortened(&stated.plan), plan, stated.venue.clone());
         hall.origin = Some(opening.to_owned());
-        hall.stated = Some(StatedHall { standard, blocks: Vec::new(), ..stated.clone() });
+        hall.stated = Some(StatedHall {
+            standard,
+            blocks: Vec::new(),
+            import_marks: BTreeMap::new(),
+            ..stated.clone()
+        });
 
         self.update(at, &stated);
         self.inherit_later_prices(at, &stated.standard);
@@ -286,51 +281,6 @@ impl PreparedHalls {
         self.programme.other_openings = openings;
     }
 
-    /// Gives each hall the bands of `--prices`. A hall from a file also gets the standard prices in its plan.
-    pub(super) fn read_table(
-        &mut self,
-        files: &ImportFiles,
-        mapping: &TableMapping,
-    ) -> Result<(), ScheduleError> {
-        if files.prices.is_none() {
-            files.options.check_needs_no_table()?;
-        }
-
-        let table = SharedPrices::read(files.prices.as_deref(), &files.hints, mapping, self.plans.values())?;
-        let standards = Standards::new(&self.programme);
-        let current = Vec::from_iter(self.programme.halls.iter().map(|hall| {
-            let standard = standards.at(&hall.plan, hall.venue.as_ref());
-            standard.map_or((Prices::default(), false), |it| (it.overrides(), it.showings.is_empty()))
-        }));
-
-        for (hall, (current, is_unused)) in self.programme.halls.iter_mut().zip(current) {
-            let Some(plan) = self.plans.get_mut(&hall.plan) else { continue };
-            match table.read_for(hall, plan, &current, &mut self.encodings) {
-                Ok(()) => {}
-                Err(error) if is_unused => drop(self.table_errors.insert(hall.plan.clone(), error)),
-                Err(error) => return Err(error),
-            }
-
-            let takes_table = match files.options.table_purpose() {
-                None | Some(TablePurpose::NewStandard) => true,
-                Some(TablePurpose::OneOff) => false,
-                Some(TablePurpose::BandsOnly) => hall.prices.is_empty(),
-            };
-            if let Some(standard) = hall.bands.get("").filter(|_| hall.is_from_file() && takes_table) {
-                hall.set_plan_prices(plan, standard.clone());
-            }
-        }
-        Ok(())
-    }
-
-    /// Fails if the price table fits no hall, or does not fit one that the schedule uses.
-    pub(super) fn check_table(&mut self, check: &ScheduleCheck) -> Result<(), ScheduleError> {
-        let fits_none = self.programme.halls.iter().all(|hall| hall.bands.is_empty());
-        self.table_errors
-            .retain(|plan, _| fits_none || check.showings.iter().any(|it| it.showing.plan == *plan));
-        self.table_errors.pop_first().map_or(Ok(()), |(_, error)| Err(error))
-    }
-
     /// Returns whether the new `hall` is written. An earlier opening's hall is, even without showings.
     fn is_added(&self, hall: &Hall, check: &ScheduleCheck) -> bool {
         hall.origin.is_some()
@@ -376,13 +326,13 @@ impl PreparedHalls {
             let mut changes = check.standard_changes.iter().filter(|_| self.programme.is_file);
             let change = changes.find(|it| it.is_about(hall));
             if !hall.is_new {
-                if let Some(change) = change {
-                    let today = business_day_at(now, hall.time_zone().map(String::as_str));
-                    facts.add_standard(hall, &hall.overrides(&change.after), Some(today));
-                }
                 if let Some(plan) = self.plans.get(&hall.plan) {
                     hall.state_inherited(plan, &mut facts);
                     written.extend(self.updated_plans.take(&hall.plan).map(|name| (name, plan.clone())));
+                }
+                if let Some(change) = change {
+                    let today = business_day_at(now, hall.time_zone().map(String::as_str));
+                    facts.add_standard(hall, &hall.overrides(&change.after), change.from.or(Some(today)));
                 }
                 continue;
             }
@@ -393,7 +343,7 @@ impl PreparedHalls {
             let lines =
                 check.showings.iter_mut().filter(|it| it.is_imported() && it.showing.plan == hall.plan);
             let mut showings = Vec::from_iter(lines.map(|line| &mut line.showing));
-            if let Some(change) = change {
+            if let Some(change) = change.filter(|it| it.from.is_none()) {
                 set_prices(&mut plan, change.after.clone());
                 let changed = Hall::from_plan(&hall.plan, &plan);
                 showings
@@ -402,7 +352,13 @@ impl PreparedHalls {
             }
 
             hall.state_inherited(&plan, &mut facts);
-            if showings.is_empty() {
+            if let Some(change) = change.filter(|it| it.from.is_some()) {
+                facts.add_standard(hall, &hall.overrides(&change.after), change.from);
+            }
+            // A published opening accepts facts only about a venue that it knows, and the showings come later.
+            if showings.is_empty()
+                || (!self.programme.is_file && !hall.inherited_facts.out_of_service.is_empty())
+            {
                 facts.add_place(hall);
             }
             written.insert(hall.plan.clone(), plan);

@@ -7,12 +7,13 @@ use std::collections::{BTreeSet, HashMap};
 use std::fmt::Write as _;
 use std::path::Path;
 
-use usher_events::prices::Prices;
+use usher_events::prices::{PriceBasis, Prices};
 use usher_halls::{price_differences, price_list};
 
 pub(super) use self::repricing::describe_repricing;
 pub(super) use self::summary::{left_out_of_new_standard, summary};
 use super::names::ShownPlaces;
+use super::standard_changes::MIXED_STANDARDS_REMEDY;
 use super::times::wall_clock;
 use super::warnings::{Warning, WarningKind};
 use super::{Change, Hall, Programme, ScheduleCheck, ScheduleLine, ScheduledShowing};
@@ -22,11 +23,12 @@ use crate::text::sanitize;
 use crate::{count_with_noun, describe_error};
 
 pub(super) const PRICES_REMEDY: &str = "state the standard prices with a table: --prices FILE --new-standard";
-const CHANGES: [(Change, &str); 7] = [
+const CHANGES: [(Change, &str); 8] = [
     (Change::New, "new"),
     (Change::Changed, "changed"),
     (Change::Unchanged, "unchanged"),
     (Change::Sold, "kept for its buyers"),
+    (Change::Edited, "kept as staff changed it"),
     (Change::Skipped, "skipped"),
     (Change::Cancelled, "left cancelled"),
     (Change::Past, "skipped as past"),
@@ -80,9 +82,13 @@ impl<'a> Preview<'a> {
             [
                 ("film", Some(showing.title.clone())),
                 ("translated title", showing.titles.values().cloned().reduce(|all, one| all + ", " + &one)),
+                ("film code", showing.film_code.clone()),
+                ("age rating", showing.age_rating.clone()),
+                ("distributor", showing.distributor.clone()),
                 ("start", Some(at(showing.starts_at))),
                 ("end", showing.ends_at.map(at)),
                 ("venue", self.places.venue(showing).map(str::to_owned)),
+                ("hall", self.places.hall(showing).map(|hall| hall.shown_name().to_owned())),
                 ("region", showing.region.clone()),
                 ("state", Some(if showing.cancelled { "cancelled" } else { "on sale" }.to_owned())),
             ]
@@ -99,14 +105,15 @@ impl<'a> Preview<'a> {
 
         let prices = price_differences(&self.prices(old), &self.prices(new));
         if !prices.is_empty() {
-            let is_reset = !old.prices.is_empty()
-                && new.prices.is_empty()
-                && new.band.as_deref().is_none_or(str::is_empty);
+            let is_standard = |it: &ScheduledShowing| it.price_basis == Some(PriceBasis::Standard);
+            let is_reset = is_standard(new) && !is_standard(old) && !old.prices.is_empty();
             lines.push(format!(
                 "prices{}: {}",
                 if is_reset { ", reset to the standard" } else { "" },
                 prices
             ));
+        } else if old.price_basis.is_some() && old.price_basis != new.price_basis {
+            lines.push(format!("prices: the same amounts, as {}", basis_name(new.price_basis.as_ref())));
         }
         lines
     }
@@ -120,9 +127,11 @@ impl<'a> Preview<'a> {
             }
             (_, Change::Cancelled) => vec![format!("to put it on sale again: --change {}", showing.showing)],
             (Some(old), Change::Changed) => self.differences(old, showing),
-            (Some(old), Change::Sold) => {
+            (Some(old), Change::Sold | Change::Edited) => {
                 let refused = line.proposed.iter().flat_map(|proposed| self.differences(old, proposed));
-                refused.map(|difference| format!("not applied: {difference}")).collect()
+                let remedy = (line.change == Change::Edited)
+                    .then(|| format!("to restore it: --change {}", old.showing));
+                refused.map(|difference| format!("not applied: {difference}")).chain(remedy).collect()
             }
             _ => Vec::new(),
         };
@@ -137,8 +146,16 @@ impl<'a> Preview<'a> {
     }
 }
 
+fn basis_name(basis: Option<&PriceBasis>) -> String {
+    match basis {
+        Some(PriceBasis::Standard) => "the standard".to_owned(),
+        Some(PriceBasis::Band(band)) => format!("the band `{band}`"),
+        Some(PriceBasis::Own) | None => "its own".to_owned(),
+    }
+}
+
 /// Returns a warning for each showing of the file that starts while the one before it is probably still running.
-fn close_start_warnings(check: &ScheduleCheck) -> Vec<String> {
+pub(super) fn close_start_warnings(check: &ScheduleCheck) -> Vec<String> {
     let mut lines = Vec::from_iter(check.showings.iter().filter(|line| line.is_imported()));
     lines.sort_by_key(|line| (&line.showing.venue, &line.showing.plan, line.showing.starts_at));
     let warning = |(first, second): (&&ScheduleLine, &&ScheduleLine)| {
@@ -223,12 +240,11 @@ pub(super) fn warning(warning: &Warning) -> String {
             "to sell until they start, move the opening's `closes_at` before it passes"
         }
         WarningKind::UncertainPrices | WarningKind::OutdatedBand => PRICES_REMEDY,
-        WarningKind::NewStandard | WarningKind::OneOffPrices => {
-            "say what the table is for: --new-standard, --one-off-prices or --bands-only"
-        }
         WarningKind::OutdatedTable => "update the table, or give the halls its prices with --new-standard",
-        WarningKind::SharedBand => "give a premium hall bands of its own, such as `IMAX Morning`",
-        WarningKind::MistypedBand => "spell the band the same way in all rows of the price table",
+        WarningKind::MixedStandards => MIXED_STANDARDS_REMEDY,
+        WarningKind::MistypedBand => {
+            "spell the band the same way in all rows of the price table, or if they are two bands, rename one"
+        }
         WarningKind::LowerPrices => "check that the price table is up to date",
         WarningKind::OmittedDay => {
             "cancel them yourself if they do not take place, or confirm them with --keep ID"
@@ -245,6 +261,9 @@ fn remedy(error: &ImportError) -> Option<&'static str> {
         Cause::UnpricedHall => Some(
             "give their standard prices, or 0 for free seats, with --prices, and --standard-band if needed",
         ),
+        Cause::StaffChanged => {
+            Some("for all such showings: --staff-changes keep, or --staff-changes overwrite")
+        }
         Cause::NoTimeZone => Some("give it with --time-zone"),
         _ => None,
     }

@@ -1,9 +1,10 @@
 //! Checks changes that do not come from a file: copies, a showing from a form, a draft, or new prices.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
+use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
-use usher_events::prices::Prices;
+use usher_events::prices::{PriceBasis, Prices};
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::halls::venue_key;
@@ -15,6 +16,7 @@ use super::size::{ResultSize, SizeError};
 use super::standards::{HallStandard, PriceDoubt, Standards};
 use super::warnings::{Concern, Warning, Warnings};
 use super::{MAX_SHOWINGS, Programme, ScheduledShowing};
+use crate::band_names::band_key;
 
 /// New prices for a hall of a published opening.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
@@ -29,9 +31,18 @@ pub struct PriceChange {
     /// The ids of the hall's showings that get them.
     #[serde(default)]
     showings: Vec<String>,
-    /// True makes them the hall's standard, and also gives them to its upcoming showings without prices of their own.
+    /// Why the `showings` have the prices, without `from_now_on`; `own` by default. `standard` ignores `prices`, and
+    /// gives each showing the standard prices of its day.
+    price_basis: Option<PriceBasis>,
+    /// True makes them the hall's standard, and also gives them to its upcoming showings that have the standard.
     #[serde(default)]
     from_now_on: bool,
+    /// With `from_now_on`, the first business day. Defaults to today.
+    #[schema(value_type = Option<String>, format = Date, example = "2036-03-10")]
+    from: Option<Date>,
+    /// With `from_now_on`, new prices for the upcoming showings that have these bands.
+    #[serde(default)]
+    bands: BTreeMap<String, Prices>,
     /// True also removes the showings' own prices of single seats.
     #[serde(default)]
     resets_seat_prices: bool,
@@ -59,7 +70,7 @@ struct HallPrices {
     is_certain: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     doubt: Option<PriceDoubt>,
-    /// The `remembered_bands` from before the last change of the standard prices.
+    /// The `remembered_bands` from before the last stated change of the standard prices.
     outdated_bands: Vec<String>,
 }
 
@@ -104,10 +115,6 @@ struct OccupantDocument {
 pub struct ProgrammeCheck {
     /// What is allowed, but probably not intended.
     pub(super) warnings: Vec<Warning>,
-    /// What staff should know, although it is probably intended.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
-    pub(super) notes: Vec<Warning>,
     /// The requests that make the changes in a published opening.
     pub(super) requests: Vec<PlannedRequest>,
     /// The halls' standard prices before the changes.
@@ -132,9 +139,9 @@ impl ProgrammeCheck {
         if programme.is_published() {
             let running_times = RunningTimes::of(programme.showings.iter().chain(&showings));
             for showing in &mut showings {
-                showing.ends_at =
-                    showing.ends_at.or_else(|| running_times.end(showing.all_titles(), showing.starts_at));
-                if let Some(concern) = standards.of(showing).and_then(|it| update_prices(showing, it)) {
+                showing.import_mark = None;
+                showing.ends_at = showing.ends_at.or_else(|| running_times.end_of(showing));
+                if let Some(concern) = standards.of(showing).and_then(|it| update_prices(showing, it, now)) {
                     warnings.add(concern, showing);
                 }
                 size.add(showing)?;
@@ -152,8 +159,7 @@ impl ProgrammeCheck {
         warnings.check_sale_end(showings.iter());
         let overlaps = overlaps(programme, &showings, &mut size, now)?;
         let halls = hall_prices(&standards, &mut size)?;
-        let (warnings, notes) = warnings.finish();
-        Ok(Self { warnings, notes, requests, halls, overlaps })
+        Ok(Self { warnings: warnings.finish(), requests, halls, overlaps })
     }
 }
 
@@ -203,26 +209,53 @@ impl PriceChange {
     ) -> Result<(), SizeError> {
         let Some(standard) = standards.at(&self.plan, self.venue.as_ref()) else { return Ok(()) };
         let hall = standard.hall;
-        let named = programme
-            .showings
-            .iter()
-            .filter(|it| it.plan == self.plan && self.showings.contains(&it.showing));
-        let ordinary = standard.upcoming_at_standard(now).filter(|_| self.from_now_on);
+        let from = standard.first_day(self.from, now);
 
-        for old in BTreeMap::from_iter(named.chain(ordinary).map(|it| (&it.showing, it))).into_values() {
-            let mut prices = hall.overrides(&self.prices);
+        let mut targets = BTreeMap::new();
+        if self.from_now_on {
+            for old in standard.following(from, now) {
+                targets.insert(&old.showing, (old, &self.prices, PriceBasis::Standard));
+            }
+
+            let bands = HashMap::<_, _>::from_iter(self.bands.iter().map(|(name, it)| (band_key(name), it)));
+            for old in standard.in_period(from, now) {
+                if let Some(basis @ PriceBasis::Band(band)) = &old.price_basis
+                    && let Some(&prices) = bands.get(&band_key(band))
+                {
+                    targets.insert(&old.showing, (old, prices, basis.clone()));
+                }
+            }
+        }
+
+        for old in
+            programme.showings.iter().filter(|it| it.plan == self.plan && self.showings.contains(&it.showing))
+        {
+            let (prices, basis) = match (self.from_now_on, self.price_basis.clone()) {
+                (true, _) if standard.is_in_period(old, from) => (&self.prices, PriceBasis::Standard),
+                (true, _) | (false, None) => (&self.prices, PriceBasis::Own),
+                (false, Some(PriceBasis::Standard)) => {
+                    (standard.standard.on(old.day()), PriceBasis::Standard)
+                }
+                (false, Some(basis)) => (&self.prices, basis),
+            };
+            targets.insert(&old.showing, (old, prices, basis));
+        }
+
+        for (old, prices, basis) in targets.into_values() {
+            let mut prices = hall.overrides(prices);
             if !self.resets_seat_prices {
                 prices = hall.with_own_seat_prices(prices, &old.prices);
             }
-            let showing = ScheduledShowing { prices, ..old.clone() };
+            let has_other_basis = old.price_basis.as_ref().is_some_and(|old| *old != basis);
+            let showing = ScheduledShowing { prices, price_basis: Some(basis), ..old.clone() };
             size.add(&showing)?;
-            if showing.prices != old.prices {
+            if showing.prices != old.prices || has_other_basis {
                 batch.reprice(&showing);
             }
         }
 
         let changes_standard = self.from_now_on && programme.knows_standards();
-        if let Some(change) = standard.change_to(&self.prices).filter(|_| changes_standard) {
+        if let Some(change) = standard.change_to(&self.prices, from).filter(|_| changes_standard) {
             size.add(&change)?;
             batch.change_standard(hall, &change);
         }
@@ -230,12 +263,24 @@ impl PriceChange {
     }
 }
 
-/// Gives a showing the standard prices if it asks for them, or has those of another time. Any other copy keeps its original's.
-fn update_prices(showing: &mut ScheduledShowing, standard: &HallStandard<'_>) -> Option<Concern> {
-    if showing.band.as_deref() == Some("") {
-        showing.prices = Prices::default();
-    } else if !standard.is_ordinary(&showing.prices) {
-        return standard.is_left_behind(&showing.prices).then_some(Concern::LowerPrices);
+/// Gives a showing the standard prices of its day if that is its basis. Any other copy keeps its original's amounts.
+fn update_prices(
+    showing: &mut ScheduledShowing,
+    standard: &HallStandard<'_>,
+    now: Timestamp,
+) -> Option<Concern> {
+    if showing.price_basis.is_none() && showing.band.is_some() {
+        showing.price_basis = Some(showing.basis_by_band());
+    }
+    match &showing.price_basis {
+        Some(PriceBasis::Standard) if showing.band.is_some() => showing.prices = Prices::default(),
+        Some(PriceBasis::Standard) => {}
+        Some(PriceBasis::Own) => return None,
+        Some(PriceBasis::Band(band)) => {
+            return standard.has_outgrown_band(showing, now).then(|| Concern::OutdatedBand(band.clone()));
+        }
+        None if standard.is_ordinary(&showing.prices) => showing.price_basis = Some(PriceBasis::Standard),
+        None => return standard.is_left_behind(&showing.prices).then_some(Concern::LowerPrices),
     }
 
     showing.prices =
@@ -256,7 +301,7 @@ fn hall_prices(standards: &Standards<'_>, size: &mut ResultSize) -> Result<Vec<H
             outdated_bands: hall
                 .remembered_bands
                 .iter()
-                .filter(|band| standard.is_outdated(band))
+                .filter(|band| standard.is_outdated(band, Date::MAX))
                 .cloned()
                 .collect(),
         };

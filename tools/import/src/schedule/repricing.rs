@@ -1,52 +1,35 @@
-//! Gives halls of a published opening new standard prices, for `usher schedule reprice`. It reads no schedule, so it
-//! cannot undo what staff have changed since the import.
+//! Gives halls of a published opening new standard and band prices, for `usher schedule reprice`. It reads no schedule,
+//! so it cannot undo what staff have changed since the import.
+
+mod options;
+mod problems;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::PathBuf;
 
-use usher_events::prices::Prices;
+use jiff::civil::Date;
+use usher_events::plan::Plan;
+use usher_events::prices::{PriceBasis, Prices};
 use usher_events::time::Timestamp;
-use usher_halls::{StatedHall, have_conflicting_amounts, price_list, short_list};
+use usher_halls::{StatedHall, price_list, short_list};
 
-use super::halls::venue_key;
-use super::inputs::{EncodingNotes, SharedPrices};
-use super::names::{hall_key, name_key};
+pub use self::options::RepricingOptions;
+pub use self::problems::check_prices;
+use self::problems::{Findings, LaterWeek};
+use super::inputs::EncodingNotes;
+use super::mistyped_bands::warn_of_mistyped_bands;
 use super::other_openings::{Occupancy, OtherOpening};
 use super::prepared_halls::PreparedHalls;
 use super::requests::{Batch, PlannedRequest};
+use super::shared_prices::{HallRows, SharedPrices, all_categories};
 use super::standard_changes::StandardChange;
 use super::standards::{HallStandard, Standards};
+use super::warnings::Warnings;
 use super::{Hall, OpeningContent, Programme, ScheduleError, ScheduledShowing, preview};
-use crate::prices::{HallMapping, PriceHints, TableMapping};
+use crate::band_names::band_key;
+use crate::files::ImportError;
 use crate::text::sanitize;
 
-/// The halls and the price table of `usher schedule reprice`.
-#[derive(Debug, clap::Args)]
-#[command(mut_args(hide_if_for_plan_files))]
-pub struct RepricingOptions {
-    /// A hall that gets the new prices, by its name or its plan's. Repeatable.
-    #[arg(long = "hall", value_name = "[VENUE/]NAME", required_unless_present = "all_halls")]
-    halls: Vec<String>,
-    /// Give all halls the new prices. Warns if their present standard prices differ.
-    #[arg(long, conflicts_with = "halls")]
-    all_halls: bool,
-    /// Price table with the new standard prices. Its bands are not used.
-    #[arg(long, value_name = "FILE")]
-    prices: PathBuf,
-    #[command(flatten, next_help_heading = "Reading the price table")]
-    hints: PriceHints,
-    #[command(flatten)]
-    mapping: TableMapping,
-}
-
-/// `TableMapping` also has the flags for plan files, which this command does not read.
-fn hide_if_for_plan_files(arg: clap::Arg) -> clap::Arg {
-    let of_plans = <HallMapping as clap::Args>::augment_args(clap::Command::new("plan"));
-    let is_for_plans = of_plans.get_arguments().any(|it| it.get_id() == arg.get_id());
-    arg.hide(is_for_plans)
-}
-
-/// What new standard prices do to one opening.
+/// What new prices do to one opening.
 #[derive(Debug, Default)]
 pub struct PlannedRepricing {
     /// The new amounts, and a line for each upcoming showing in the halls that change.
@@ -56,25 +39,29 @@ pub struct PlannedRepricing {
     /// The number of upcoming showings in the same halls that keep their prices.
     pub kept: usize,
     pub notes: Vec<String>,
-    pub warnings: Vec<String>,
     pub requests: Vec<PlannedRequest>,
+    findings: Findings,
 }
 
 /// An opening whose chosen halls have read the price table.
-pub struct Repricing {
+pub struct Repricing<'a> {
     programme: Programme,
-    all_halls: bool,
+    options: &'a RepricingOptions,
+    /// The showings that record a band of the table, by id: the table's name for it, and their new overrides.
+    banded: BTreeMap<String, (String, Prices)>,
     encoding_notes: Vec<String>,
     now: Timestamp,
 }
 
-impl Repricing {
-    /// Fails if the opening lacks one of the halls, or the table does not fit one.
+impl<'a> Repricing<'a> {
+    /// Fails if the opening lacks one of the halls, or the table does not fit one. `is_one_of_several` says whether the
+    /// command changes other openings too.
     pub fn new(
         content: OpeningContent,
         bookings: BTreeMap<String, u64>,
         stated: Vec<StatedHall>,
-        options: &RepricingOptions,
+        options: &'a RepricingOptions,
+        is_one_of_several: bool,
         now: Timestamp,
     ) -> Result<Self, ScheduleError> {
         let prepared = PreparedHalls::published(content, stated);
@@ -82,30 +69,62 @@ impl Repricing {
         let mut programme = Programme { bookings, ..prepared.programme };
         programme.halls.retain(|hall| !hall.is_spare());
 
-        let standards = Standards::new(&programme);
         let mapping = options.mapping.in_zones(programme.time_zones());
-        let table = SharedPrices::read(Some(&options.prices), &options.hints, &mapping, plans.values())?;
+        let table = SharedPrices {
+            file: options.price_file.open(&options.prices, &mapping)?,
+            path: &options.prices,
+            hints: &options.hints,
+            mapping: &mapping,
+            categories: all_categories(plans.values()),
+            is_for_chain: is_one_of_several,
+        };
         let mut encodings = EncodingNotes::default();
+        encodings.add(table.path, table.file.encoding());
+
+        let encoding_notes = encodings.into_notes().collect();
+        let mut repricing = Self { programme, options, banded: BTreeMap::new(), encoding_notes, now };
+        repricing.read_table(&table, &plans)?;
+        Ok(repricing)
+    }
+
+    fn read_table(
+        &mut self,
+        table: &SharedPrices<'_>,
+        plans: &BTreeMap<String, Plan>,
+    ) -> Result<(), ScheduleError> {
+        let standards = Standards::new(&self.programme);
         let mut priced = Vec::new();
-        for standard in options.chosen_halls(&standards)? {
+        for standard in self.options.chosen_halls(&standards)? {
             let mut hall = standard.hall.clone();
-            table.read_for(&mut hall, &plans[&standard.hall.plan], &standard.overrides(), &mut encodings)?;
+            let from = standard.first_day(self.options.from, self.now);
+            let current =
+                standard.complete(from.map_or(&standard.standard.prices, |day| standard.standard.on(day)));
+
+            let rows = table.rows_for(&hall, &plans[&hall.plan], &current).map_err(|it| table.error(it))?;
+            let Some(mut rows) = rows else {
+                if self.options.all_halls {
+                    continue;
+                }
+                return Err(table.no_rows_error(&hall));
+            };
+
+            hall.bands = rows.over(&hall, &current).map_err(|it| table.error(it))?;
+            hall.price_group = rows.group.clone();
             check_fully_priced(&hall)?;
+            let showings = standard.in_period(from, self.now);
+            self.banded
+                .extend(price_bands(showings, standard, &hall, &mut rows).map_err(|it| table.error(it))?);
             priced.push(hall);
         }
 
         for hall in priced {
-            let own = programme.halls.iter_mut().find(|it| it.plan == hall.plan && it.venue == hall.venue);
+            let own =
+                self.programme.halls.iter_mut().find(|it| it.plan == hall.plan && it.venue == hall.venue);
             if let Some(own) = own {
                 *own = hall;
             }
         }
-        Ok(Self {
-            programme,
-            all_halls: options.all_halls,
-            encoding_notes: encodings.into_notes().collect(),
-            now,
-        })
+        Ok(())
     }
 
     pub fn venues(&self) -> BTreeSet<Option<String>> {
@@ -116,7 +135,8 @@ impl Repricing {
     /// Works out the change. `other_openings` are those at the same venues that this command does not change.
     pub fn plan(&self, other_openings: &[OtherOpening]) -> PlannedRepricing {
         let standards = Standards::new(&self.programme);
-        let mut planned = PlannedRepricing::default();
+        let occupancy = Occupancy::new(other_openings);
+        let mut findings = Findings::new(&self.programme);
         let mut batch = Batch::default();
         let mut changed = Vec::new();
         let mut repriced = Vec::new();
@@ -124,63 +144,107 @@ impl Repricing {
 
         for standard in standards.all() {
             let Some(table) = standard.hall.table_standard() else { continue };
-            let Some(change) = standard.change_to(table) else { continue };
-            for old in standard.upcoming(self.now) {
-                match with_new_standard(old, standard, table) {
-                    Some(showing) => repriced.push(showing),
-                    None => kept.push(old),
-                }
+            let from = standard.first_day(self.options.from, self.now);
+            let change = standard.change_to(table, from);
+
+            let at_standard =
+                standard.following(from, self.now).map(|old| with_new_standard(old, standard, table));
+            let banded = standard.in_period(from, self.now).filter_map(|old| self.with_new_band(old));
+            let own =
+                BTreeMap::from_iter(at_standard.flatten().chain(banded).map(|it| (it.showing.clone(), it)));
+            if change.is_some() || !own.is_empty() {
+                kept.extend(standard.upcoming(self.now).filter(|it| !own.contains_key(&it.showing)));
+                findings.check_bands(standard, standard.in_period(from, self.now));
             }
+            repriced.extend(own.into_values());
 
-            batch.change_standard(standard.hall, &change);
-            changed.push((standard, change));
+            findings.add_hall(standard, change.as_ref());
+            if let Some(change) = change {
+                findings.later_weeks.extend(self.later_weeks(standard, &change, &occupancy));
+                batch.change_standard(standard.hall, &change);
+                changed.push((standard, change));
+            }
         }
-        repriced.iter().for_each(|showing| batch.reprice(showing));
-        planned.requests = batch.into_requests(&standards);
 
-        let halls = Vec::from_iter(changed.iter().map(|(standard, _)| *standard));
-        planned.preview = preview::describe_repricing(&self.programme, &changed, &repriced, &kept);
-        planned.repriced = repriced.len();
-        planned.kept = kept.len();
-        planned.notes = self.notes(&halls, &standards, other_openings);
-        planned.warnings.extend(self.warn_of_mixed_standards(&halls, &standards));
-        planned.warnings.extend(structure_warnings(&changed));
-        planned
+        repriced.sort_by_key(|it| it.starts_at);
+        repriced.iter().for_each(|showing| batch.reprice(showing));
+        findings.problems.extend(self.mistyped_bands(&repriced, &standards));
+        findings.check_structure(&changed, self.options);
+
+        PlannedRepricing {
+            preview: preview::describe_repricing(&self.programme, &changed, &repriced, &kept),
+            repriced: repriced.len(),
+            kept: kept.len(),
+            notes: self.notes(&changed, &findings, &standards, &occupancy),
+            requests: batch.into_requests(&standards),
+            findings,
+        }
+    }
+
+    fn with_new_band(&self, old: &ScheduledShowing) -> Option<ScheduledShowing> {
+        let (band, prices) = self.banded.get(&old.showing).filter(|(_, prices)| *prices != old.prices)?;
+        Some(ScheduledShowing { prices: prices.clone(), band: Some(band.clone()), ..old.clone() })
+    }
+
+    fn mistyped_bands(&self, repriced: &[ScheduledShowing], standards: &Standards<'_>) -> Vec<String> {
+        let mut warnings = Warnings::new(&self.programme);
+        let used = self.banded.values().map(|(band, _)| band);
+        warn_of_mistyped_bands(used, &Vec::from_iter(repriced), standards, &mut warnings);
+        warnings.finish().iter().map(preview::warning).collect()
+    }
+
+    /// Returns the openings that use the hall after this one's last showing, and after the first day of the `change`.
+    fn later_weeks(
+        &self,
+        standard: &HallStandard<'_>,
+        change: &StandardChange,
+        occupancy: &Occupancy<'_>,
+    ) -> Vec<LaterWeek> {
+        let room = standard.hall.room();
+        let last = standard.showings.last().map_or(self.now, |it| it.starts_at.max(self.now));
+        let mut first_days = BTreeMap::<_, Date>::new();
+        for slot in occupancy.slots_in(&room).iter().filter(|slot| slot.period.start > last) {
+            let day = standard.day_at(slot.period.start);
+            if Some(day) >= change.from {
+                first_days.entry(slot.opening).and_modify(|first| *first = day.min(*first)).or_insert(day);
+            }
+        }
+
+        let week = |(opening, day): (&_, _)| LaterWeek {
+            opening: Clone::clone(opening),
+            room: room.clone(),
+            day,
+            change: change.clone(),
+        };
+        first_days.into_iter().map(week).collect()
     }
 
     fn notes(
         &self,
-        changed: &[&HallStandard<'_>],
+        changed: &[(&HallStandard<'_>, StandardChange)],
+        findings: &Findings,
         standards: &Standards<'_>,
-        other_openings: &[OtherOpening],
+        occupancy: &Occupancy<'_>,
     ) -> Vec<String> {
-        let halls = || changed.iter().map(|it| it.hall);
-        let occupancy = Occupancy::new(other_openings);
+        let halls = || changed.iter().map(|(standard, _)| standard.hall);
         let openings = halls().flat_map(|hall| occupancy.openings_in(&hall.room(), self.now));
         let other_layouts = standards.all().filter(|other| {
             other.hall.table_standard().is_none()
                 && other.upcoming(self.now).next().is_some()
                 && halls().any(|hall| hall.room() == other.hall.room())
         });
-        let bands = halls().flat_map(|hall| hall.bands.keys()).filter(|band| !band.is_empty());
-
-        let later = changed.iter().filter_map(|it| it.standard.later.first());
+        let later = changed.iter().filter_map(|(standard, change)| standard.next_change(change.from));
 
         let notes = [
             list_with_remedy(
                 "other standard prices are stated for later, and still apply",
                 later.map(|it| format!("{} from {}", price_list(&it.prices), it.from)),
-                "to change them, state that day's prices with PATCH /v1/openings/{opening}/halls",
+                "to change them, run the command with --from and that day",
             ),
             list_with_remedy(
-                "the price table omits these amounts, so they stay",
-                halls().map(|hall| price_list(&hall.inherited)).filter(|amounts| !amounts.is_empty()),
-                "to change them, add them to the table",
-            ),
-            list_with_remedy(
-                "the table's bands are not used",
-                bands.map(|band| format!("`{band}`")),
-                "to change a band in this opening, import its rows with --bands-only",
+                "the showings of these bands keep their prices, because the table lacks them",
+                findings.unchanged_bands.iter().map(|band| format!("`{band}`")),
+                "to change them, add their rows to the table",
             ),
             list_with_remedy(
                 "the halls' plans with other prices are not changed",
@@ -195,69 +259,36 @@ impl Repricing {
         ];
         self.encoding_notes.iter().cloned().chain(notes.into_iter().flatten()).collect()
     }
+}
 
-    fn warn_of_mixed_standards(
-        &self,
-        changed: &[&HallStandard<'_>],
-        standards: &Standards<'_>,
-    ) -> Option<String> {
-        let described = |it: &&HallStandard<'_>| {
-            format!("{} ({})", it.hall.place_name(), price_list(&it.standard.prices))
+/// Prices the `showings` that record one of the bands which `hall` has read. What the table omits altogether, such as the
+/// youth price in a table with one column, stays as the showing has it.
+fn price_bands<'s>(
+    showings: impl Iterator<Item = &'s ScheduledShowing>,
+    standard: &HallStandard<'_>,
+    hall: &Hall,
+    rows: &mut HallRows,
+) -> Result<BTreeMap<String, (String, Prices)>, Vec<ImportError>> {
+    let mut by_old_prices = Vec::<(&Prices, BTreeMap<String, Prices>)>::new();
+    let mut priced = BTreeMap::new();
+    for showing in showings {
+        let Some(PriceBasis::Band(recorded)) = &showing.price_basis else { continue };
+        let Some(band) = hall.bands.keys().find(|name| band_key(name) == band_key(recorded)) else {
+            continue;
         };
-        let chosen = standards.all().filter(|it| it.hall.table_standard().is_some());
-        let are_mixed = self.all_halls && have_conflicting_amounts(chosen.map(|it| &it.standard.prices));
 
-        list_with_remedy(
-            "the halls' standard prices differ, and these would all be replaced",
-            changed.iter().filter(|_| are_mixed).map(described),
-            "name the halls that you mean with --hall",
-        )
+        let old = standard.complete(&showing.prices);
+        if by_old_prices.iter().all(|(known, _)| **known != showing.prices) {
+            by_old_prices.push((&showing.prices, rows.over(hall, &old)?));
+        }
+        let bands = by_old_prices.iter().find(|(known, _)| **known == showing.prices).map(|(_, bands)| bands);
+        if let Some(new) = bands.and_then(|bands| bands.get(band)) {
+            let prices =
+                if standard.complete(new) == old { showing.prices.clone() } else { hall.overrides(new) };
+            priced.insert(showing.showing.clone(), (band.clone(), prices));
+        }
     }
-}
-
-/// Warns of a table that changes more than amounts, because it is probably another venue's or another event's.
-fn structure_warnings(changed: &[(&HallStandard<'_>, StandardChange)]) -> Vec<String> {
-    let changes = || changed.iter().map(|(_, change)| change);
-    let currencies = changes().filter_map(|change| {
-        let before = currency(&change.before)?;
-        let after = currency(&change.after)?;
-        (before != after).then(|| format!("{before} -> {after}"))
-    });
-
-    let warnings = [
-        list_with_remedy(
-            "the table changes the currency",
-            currencies,
-            "check that it is the right table, and its --currency",
-        ),
-        list_with_remedy(
-            "these tickets would no longer be sold",
-            changes().flat_map(withdrawn_tickets),
-            "add them to the table, or if that is intended, run the command without --strict",
-        ),
-    ];
-    warnings.into_iter().flatten().collect()
-}
-
-fn currency(prices: &Prices) -> Option<&str> {
-    let mut amounts = prices.category_prices.values().chain(prices.seat_prices.values());
-    amounts.next().map(|money| money.currency.as_str())
-}
-
-/// Lists each ticket type with the categories in which it was sold and is not any more, as in `Prime Youth`.
-fn withdrawn_tickets(StandardChange { before, after, .. }: &StandardChange) -> Vec<String> {
-    let no_plan = Prices::default();
-    let tickets = before.ticket_types.iter().flat_map(|kind| {
-        let categories = before.category_prices.keys().chain(kind.category_prices.keys());
-        categories.map(move |category| (category, &kind.name))
-    });
-
-    tickets
-        .filter(|(category, kind)| {
-            before.sells(&no_plan, category, kind) && !after.sells(&no_plan, category, kind)
-        })
-        .map(|(category, kind)| format!("{category} {kind}"))
-        .collect()
+    Ok(priced)
 }
 
 /// Returns `None` if there are no `items`.
@@ -266,23 +297,20 @@ fn list_with_remedy(cause: &str, items: impl Iterator<Item = String>, remedy: &s
     (!items.is_empty()).then(|| format!("{cause}: {}\n  {remedy}", sanitize(&items)))
 }
 
-/// Returns the showing with the `table`'s prices, if it has the hall's standard ones and they differ.
+/// Returns the showing with the `table`'s standard prices, unless it has them already.
 fn with_new_standard(
     old: &ScheduledShowing,
     standard: &HallStandard<'_>,
     table: &Prices,
 ) -> Option<ScheduledShowing> {
-    if !standard.is_standard(&old.prices) || !standard.is_before_later_change(old) {
-        return None;
-    }
-
-    let standard_seats = &standard.standard.prices.seat_prices;
+    let standard_seats = &standard.standard.on(old.day()).seat_prices;
     let mut own_seats = old.prices.seat_prices.clone();
     own_seats.retain(|seat, price| standard_seats.get(seat) != Some(price));
 
     let mut prices = standard.hall.overrides(table);
     prices.seat_prices.extend(own_seats);
-    (prices != old.prices).then(|| ScheduledShowing { prices, ..old.clone() })
+    let differs = standard.complete(&prices) != standard.complete(&old.prices);
+    differs.then(|| ScheduledShowing { prices, price_basis: Some(PriceBasis::Standard), ..old.clone() })
 }
 
 fn check_fully_priced(hall: &Hall) -> Result<(), ScheduleError> {
@@ -292,73 +320,4 @@ fn check_fully_priced(hall: &Hall) -> Result<(), ScheduleError> {
         }
         _ => Ok(()),
     }
-}
-
-impl Hall {
-    /// Returns the price table's standard prices, if this hall has read one.
-    fn table_standard(&self) -> Option<&Prices> {
-        self.bands.get("")
-    }
-
-    /// Returns whether `text` is this hall's `NAME` or `VENUE/NAME`.
-    fn is_called(&self, text: &str) -> bool {
-        let has_name =
-            |name: &str| [self.name_or_plan(), self.shown_name()].map(hall_key).contains(&hall_key(name));
-        let is_at =
-            |venue: &str| [self.venue.as_ref(), self.shown_venue()].map(venue_key).contains(&name_key(venue));
-        has_name(text) || text.split_once('/').is_some_and(|(venue, name)| is_at(venue) && has_name(name))
-    }
-}
-
-impl RepricingOptions {
-    fn chosen_halls<'s, 'a>(
-        &self,
-        standards: &'s Standards<'a>,
-    ) -> Result<Vec<&'s HallStandard<'a>>, ScheduleError> {
-        if self.all_halls {
-            return Ok(standards.all().filter(|it| is_usual_layout(it, standards)).collect());
-        }
-
-        let mut chosen = Vec::new();
-        for name in &self.halls {
-            chosen.extend(find_hall(name, standards)?);
-        }
-        Ok(chosen)
-    }
-}
-
-/// Returns false for a plan such as a concert layout, whose prices differ from those of the plan that its hall uses most.
-fn is_usual_layout(standard: &HallStandard<'_>, standards: &Standards<'_>) -> bool {
-    standard.is_current || {
-        let room = standard.hall.room();
-        let current = standards.all().filter(|it| it.is_current && it.hall.room() == room);
-        !have_conflicting_amounts(current.chain([standard]).map(|it| &it.standard.prices))
-    }
-}
-
-/// Returns the plans of the one physical hall that `name` means.
-fn find_hall<'s, 'a>(
-    name: &str,
-    standards: &'s Standards<'a>,
-) -> Result<Vec<&'s HallStandard<'a>>, ScheduleError> {
-    let found =
-        Vec::from_iter(standards.all().filter(|it| {
-            it.hall.plan == name || (it.hall.is_called(name) && is_usual_layout(it, standards))
-        }));
-    let arguments = |halls: &[&HallStandard<'_>]| {
-        let argument = |it: &&HallStandard<'_>| match it.hall.shown_venue() {
-            Some(venue) => format!("`{venue}/{}`", it.hall.shown_name()),
-            None => format!("`{}`", it.hall.shown_name()),
-        };
-        short_list(BTreeSet::from_iter(halls.iter().map(argument)).into_iter())
-    };
-
-    let cause = match BTreeSet::from_iter(found.iter().map(|it| it.hall.room())).len() {
-        1 => return Ok(found),
-        0 => {
-            format!("there is no hall `{name}`; choose from {}", arguments(&Vec::from_iter(standards.all())))
-        }
-        _ => format!("several venues have a hall `{name}`; choose from {}", arguments(&found)),
-    };
-    Err(ScheduleError::Invalid(format!("--hall: {}", sanitize(&cause))))
 }

@@ -8,6 +8,7 @@ use serde_json::{Map, Value, json};
 use usher_events::prices::Prices;
 
 use super::facts::Facts;
+use super::marks::REMOVED;
 use super::size::{ResultSize, SizeError};
 use super::standard_changes::StandardChange;
 use super::standards::Standards;
@@ -100,7 +101,9 @@ impl<'a> Batch<'a> {
     }
 
     pub(super) fn reprice(&mut self, showing: &ScheduledShowing) {
-        self.change(showing, Map::from_iter([("prices".to_owned(), json!(showing.prices))]));
+        let mut fields = Map::from_iter([("prices".to_owned(), json!(showing.prices))]);
+        fields.extend(showing.price_basis.as_ref().map(|basis| ("price_basis".to_owned(), json!(basis))));
+        self.change(showing, fields);
     }
 
     fn change(&mut self, showing: &ScheduledShowing, mut fields: Map<String, Value>) {
@@ -109,7 +112,7 @@ impl<'a> Batch<'a> {
     }
 
     pub(super) fn change_standard(&mut self, hall: &Hall, change: &StandardChange) {
-        self.standard_prices.add_standard(hall, &hall.overrides(&change.after), None);
+        self.standard_prices.add_standard(hall, &hall.overrides(&change.after), change.from);
     }
 
     pub(super) fn into_requests(self, standards: &Standards<'_>) -> Vec<PlannedRequest> {
@@ -185,9 +188,15 @@ pub(super) fn patch_body(line: &ScheduleLine) -> Map<String, Value> {
     let film = ["film_code", "age_rating", "distributor"]
         .iter()
         .filter(|it| line.fields.contains(&"title") && !line.fields.contains(it));
+    // Without a basis, the writer would take new prices for the showing's own.
+    let basis =
+        (line.change == Change::Changed && line.showing.price_basis.is_some()).then_some(&"price_basis");
 
-    line.fields
-        .iter()
+    let fields = BTreeSet::from_iter(
+        line.fields.iter().chain(basis).chain(line.has_new_mark.then_some(&"import_mark")),
+    );
+    fields
+        .into_iter()
         .chain(film)
         .chain(end.filter(|_| line.showing.ends_at.is_some()))
         .map(|&field| (field.to_owned(), values.remove(field).unwrap_or_else(|| empty(field))))
@@ -205,18 +214,23 @@ pub(super) fn for_import(
     let if_unsold = || ("only_if_unsold".to_owned(), Value::Bool(true));
     let mut batch = Batch::default();
     for showing in &check.removed {
-        batch.change(showing, Map::from_iter([("cancelled".to_owned(), Value::Bool(true)), if_unsold()]));
+        let mut fields = Map::from_iter([("cancelled".to_owned(), Value::Bool(true)), if_unsold()]);
+        if showing.mark_text(standards.of(showing).map(|it| it.hall)).is_some() {
+            fields.insert("import_mark".to_owned(), REMOVED.into());
+        }
+        batch.change(showing, fields);
     }
 
-    for line in check.showings.iter().filter(|line| line.is_imported()) {
+    for line in check.showings.iter().filter(|line| line.is_imported() || line.needs_patch()) {
         if line.change == Change::New {
             batch.add(&line.showing);
             continue;
         }
 
         batch.listed.push((&line.showing, line.fields.contains(&"cancelled")));
-        if line.change == Change::Changed {
-            let affects_buyers = line.fields.iter().any(|field| ["title", "starts_at"].contains(field));
+        if line.needs_patch() {
+            let affects_buyers =
+                line.fields.iter().any(|field| ["title", "starts_at", "plan"].contains(field));
             let is_accepted = programme.sold_seats(&line.showing) > 0
                 || options.sold_showings == Some(SoldShowings::Change)
                 || options.change_showings.contains(&line.showing.showing);

@@ -4,31 +4,32 @@ use std::collections::BTreeMap;
 
 use jiff::civil::Date;
 use serde::Serialize;
-use usher_events::prices::Prices;
+use usher_events::calendar::business_day_at;
+use usher_events::prices::{PriceBasis, Prices};
 use usher_events::time::Timestamp;
-use usher_halls::{Standard, StandardSource, is_same_list, price_list};
+use usher_halls::{LaterStandard, Standard, StandardSource, is_same_list, price_list};
 
 use super::halls::{Room, venue_key};
+use super::marks::Mark;
 use super::{Hall, Programme, ScheduledShowing};
 
 const WEEK_DAYS: i32 = 7;
 
 /// Standard prices that no showing of the hall's last week has. Staff may have repriced the showings without stating a
 /// new standard.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, utoipa::ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[schema(as = SchedulePriceDoubt)]
 pub(super) struct PriceDoubt {
-    /// The amounts that apply.
-    #[schema(example = "Prime 16.00 EUR")]
-    standard: String,
-    /// The most common amounts of that week.
-    #[schema(example = "Prime 15.00 EUR")]
-    other: String,
+    /// The prices that apply.
+    standard: Prices,
+    /// The most common prices of that week.
+    other: Prices,
 }
 
 impl std::fmt::Display for PriceDoubt {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let Self { standard, other } = self;
+        let [standard, other] = [&self.standard, &self.other]
+            .map(|prices| if prices.is_empty() { "-".to_owned() } else { price_list(prices) });
         write!(
             f,
             "no showing of the hall's last week has its standard prices ({standard}); most have {other}"
@@ -45,6 +46,8 @@ pub(super) struct HallStandard<'a> {
     /// False if the hall used another plan more in its last week.
     pub(super) is_current: bool,
     pub(super) doubt: Option<PriceDoubt>,
+    /// The first day on which the schedule has an upcoming showing in the hall.
+    pub(super) first_day_in_file: Option<Date>,
 }
 
 impl<'a> HallStandard<'a> {
@@ -53,7 +56,7 @@ impl<'a> HallStandard<'a> {
         let stated = hall.stated.as_ref().map(|stated| stated.standard.clone());
         let mut standard = stated.unwrap_or_else(|| Standard::of_plan(hall.prices.clone()));
         standard.later.extend_from_slice(&hall.inherited_facts.later);
-        Self { hall, standard, showings, is_current: false, doubt: None }
+        Self { hall, standard, showings, is_current: false, doubt: None, first_day_in_file: None }
     }
 
     pub(super) fn upcoming(&self, now: Timestamp) -> impl Iterator<Item = &'a ScheduledShowing> {
@@ -118,19 +121,87 @@ impl<'a> HallStandard<'a> {
         self.is_standard(overrides) || self.standard.is_ordinary(&self.complete(overrides))
     }
 
-    /// Returns whether a change of today's standard applies to `showing`. One that is stated for later still follows.
-    pub(super) fn is_before_later_change(&self, showing: &ScheduledShowing) -> bool {
-        self.standard.later.first().is_none_or(|later| showing.day() < later.from)
+    /// Returns whether `showing` has a band or one-off prices. Only one without a basis is judged by its amounts.
+    pub(super) fn has_own_prices(&self, showing: &ScheduledShowing) -> bool {
+        match &showing.price_basis {
+            Some(basis) => *basis != PriceBasis::Standard,
+            None => !showing.prices.is_empty() && !self.has_standard(showing),
+        }
     }
 
-    /// Returns the upcoming showings that follow a change of today's standard. Once the programme has moved on to the
-    /// current standard, a showing at an earlier one has been given it on purpose.
-    pub(super) fn upcoming_at_standard(&self, now: Timestamp) -> impl Iterator<Item = &'a ScheduledShowing> {
+    /// Returns whether `showing` was given the standard prices, which may have changed since.
+    pub(super) fn follows_a_standard(&self, showing: &ScheduledShowing) -> bool {
+        match &showing.price_basis {
+            Some(basis) => *basis == PriceBasis::Standard,
+            None => self.is_ordinary(&showing.prices),
+        }
+    }
+
+    pub(super) fn day_at(&self, at: Timestamp) -> Date {
+        let of_showing = || self.showings.last()?.time_zone.as_ref();
+        business_day_at(at, self.hall.time_zone().or_else(of_showing).map(String::as_str))
+    }
+
+    /// Returns the first day of a change that is wanted from `day`. `None` stands for today.
+    pub(super) fn first_day(&self, day: Option<Date>, now: Timestamp) -> Option<Date> {
+        day.filter(|day| *day > self.day_at(now))
+    }
+
+    /// Returns the schedule's first day in the hall that has the same standard prices as `day`.
+    pub(super) fn first_day_like(&self, day: Date) -> Date {
+        let since = self.standard.later.iter().map(|later| later.from).rfind(|from| *from <= day);
+        since.max(self.first_day_in_file).unwrap_or(day)
+    }
+
+    /// Returns the first change that is stated for after the day `from`, or after today.
+    pub(super) fn next_change(&self, from: Option<Date>) -> Option<&LaterStandard> {
+        self.standard.later.iter().find(|later| Some(later.from) > from)
+    }
+
+    /// Returns whether a change from the day `from`, or from today, applies on the day of `showing`. One that is stated
+    /// for later still follows.
+    pub(super) fn is_in_period(&self, showing: &ScheduledShowing, from: Option<Date>) -> bool {
+        let day = showing.day();
+        Some(day) >= from && self.next_change(from).is_none_or(|next| day < next.from)
+    }
+
+    pub(super) fn in_period(
+        &self,
+        from: Option<Date>,
+        now: Timestamp,
+    ) -> impl Iterator<Item = &'a ScheduledShowing> {
+        self.upcoming(now).filter(move |it| self.is_in_period(it, from))
+    }
+
+    /// Returns the showings that follow a change of the standard.
+    pub(super) fn following(
+        &self,
+        from: Option<Date>,
+        now: Timestamp,
+    ) -> impl Iterator<Item = &'a ScheduledShowing> {
+        // Once the programme has moved on to the current standard, a showing at an earlier one was given it on purpose.
         let first = self.showings.iter().find(|it| self.is_standard(&it.prices));
-        self.upcoming(now).filter(|it| self.is_before_later_change(it)).filter(move |it| {
-            self.is_standard(&it.prices)
-                || (self.is_ordinary(&it.prices) && first.is_none_or(|first| it.starts_at < first.starts_at))
+        self.in_period(from, now).filter(move |it| {
+            self.follows_a_standard(it)
+                && (it.price_basis.is_some()
+                    || self.is_standard(&it.prices)
+                    || self.has_standard(it)
+                    || first.is_none_or(|first| it.starts_at < first.starts_at))
         })
+    }
+
+    /// Returns whether the hall has the band and the amounts of `copy` only in showings under other standard prices.
+    pub(super) fn has_outgrown_band(&self, copy: &ScheduledShowing, now: Timestamp) -> bool {
+        let is_alike =
+            |it: &&ScheduledShowing| it.price_basis == copy.price_basis && it.prices == copy.prices;
+        // A rise does not reprice past showings, and the day of the last one is not known.
+        let is_current = |it: &ScheduledShowing| {
+            (it.starts_at > now || self.standard.former.is_empty())
+                && self.standard.on(it.day()) == self.standard.on(copy.day())
+        };
+
+        let mut alike = self.showings.iter().copied().filter(is_alike).peekable();
+        alike.peek().is_some() && !alike.any(is_current)
     }
 
     /// Returns whether the prices are below a standard that has changed, and have fallen out of use.
@@ -142,10 +213,21 @@ impl<'a> HallStandard<'a> {
             && !self.is_in_last_week(overrides)
     }
 
-    /// Returns whether the standard prices have changed since the client saved `band`.
-    pub(super) fn is_outdated(&self, band: &str) -> bool {
+    /// Returns whether the standard prices on `day` are not those with which the client saved `band`.
+    pub(super) fn is_outdated(&self, band: &str, day: Date) -> bool {
+        let remembered =
+            || self.complete(self.hall.remembered_standard.as_ref().unwrap_or(&Prices::default()));
         self.hall.remembered_bands.contains(band)
-            && !self.is_standard(self.hall.remembered_standard.as_ref().unwrap_or(&Prices::default()))
+            && !is_same_list(&remembered(), &self.complete(self.standard.on(day)))
+    }
+
+    /// Returns whether it is known that the prices of `showing` were not meant as a new standard.
+    fn is_explained(&self, showing: &ScheduledShowing) -> bool {
+        match showing.price_basis {
+            Some(PriceBasis::Standard | PriceBasis::Band(_)) => true,
+            Some(PriceBasis::Own) => Mark::of(showing, Some(self.hall)).is_some_and(|mark| mark.is_one_off),
+            None => false,
+        }
     }
 
     /// `current` is the plan that the hall used most in its last week.
@@ -153,16 +235,17 @@ impl<'a> HallStandard<'a> {
         let standard = self.complete(&current.last_day().map(|day| self.overrides_on(day))?);
         let uses_standard = |hall: &Self| {
             hall.week_until(current.last_day()).any(|it| {
-                is_same_list(&hall.complete(&it.prices), &self.complete(&self.overrides_on(it.day())))
+                hall.is_explained(it)
+                    || is_same_list(&hall.complete(&it.prices), &self.complete(&self.overrides_on(it.day())))
             })
         };
-        if uses_standard(self) || uses_standard(current) {
+        let last_week = Vec::from_iter(current.week_until(current.last_day()));
+        let is_gala = matches!(last_week[..], [only] if only.price_basis.is_some());
+        if is_gala || uses_standard(self) || uses_standard(current) {
             return None;
         }
 
-        let other = current.complete(current.most_common_prices()?);
-        let text = |prices: &Prices| if prices.is_empty() { "-".to_owned() } else { price_list(prices) };
-        Some(PriceDoubt { standard: text(&standard), other: text(&other) })
+        Some(PriceDoubt { standard, other: current.complete(current.most_common_prices()?) })
     }
 }
 
@@ -200,6 +283,13 @@ impl<'a> Standards<'a> {
     pub(super) fn at(&self, plan: &str, venue: Option<&String>) -> Option<&HallStandard<'a>> {
         let venues = self.0.get(plan)?;
         venues.get(&venue_key(venue)).or_else(|| venues.values().next())
+    }
+
+    pub(super) fn add_day_in_file(&mut self, hall: &Hall, day: Date) {
+        let venues = self.0.get_mut(hall.plan.as_str());
+        if let Some(standard) = venues.and_then(|it| it.get_mut(&venue_key(hall.venue.as_ref()))) {
+            standard.first_day_in_file = Some(standard.first_day_in_file.map_or(day, |first| first.min(day)));
+        }
     }
 
     pub(super) fn of(&self, showing: &ScheduledShowing) -> Option<&HallStandard<'a>> {

@@ -8,7 +8,7 @@ use jiff::civil::{Date, DateTime};
 use serde::{Deserialize, Serialize};
 use usher_events::calendar::business_day;
 use usher_events::plan::{Money, Plan};
-use usher_events::prices::{Prices, TicketType};
+use usher_events::prices::{PriceBasis, Prices, TicketType};
 use usher_events::time::Timestamp;
 
 use super::cells::MAX_HOUR;
@@ -274,7 +274,12 @@ fn time_on(day: Date, time: DateTime) -> String {
 fn band<'a>(showing: &'a ScheduledShowing, hall: Option<&'a Hall>, language: TemplateLanguage) -> &'a str {
     let priced = hall.and_then(|hall| {
         let mut names = [""].into_iter().chain(hall.bands.keys().map(String::as_str));
-        names.find(|name| hall.has_band(&showing.prices, name))
+        match &showing.price_basis {
+            Some(PriceBasis::Standard) => Some(""),
+            Some(PriceBasis::Band(name)) => hall.has_band(&showing.prices, name).then_some(name.as_str()),
+            Some(PriceBasis::Own) => None,
+            None => names.find(|name| hall.has_band(&showing.prices, name)),
+        }
     });
     match showing.band.as_deref().or(priced) {
         Some("") => language.pick(["standard", "일반"]),

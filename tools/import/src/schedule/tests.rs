@@ -2,12 +2,15 @@ mod blocks;
 mod corrections;
 mod drafts;
 mod encodings;
+mod halls_in_tables;
 mod layouts;
 mod names;
 mod overlaps;
 mod regions;
+mod rises;
 mod season;
 mod size;
+mod staff_changes;
 mod standards;
 mod tables;
 
@@ -189,7 +192,7 @@ fn a_wrong_or_doubtful_row_is_refused_with_its_line_and_cause() {
         ("A,1,2027-03-14,0.25", "2 BadTime"),
         ("A,1,2027-03-14,19:75", "2 BadTime"),
         ("A,1,2027-03-14,\nA,1,2027-03-14,19:30", "2 BadTime"),
-        ("A,1,2027-03-14,2027-03-14T19:30Z", "2 BadTime"),
+        ("A,1,2027-03-14,2027-03-14T19:30+25:00", "2 BadTime"),
         ("A,1,2027-03-14,2027-03-15 19:30", "2 Contradiction"),
         ("A,1,2027-03-14,7:30", "2 MorningOrEvening"),
         ("A,1,2027-03-14,10:30-11:50 PM", "2 MorningOrEvening"),
@@ -285,7 +288,7 @@ fn a_row_that_matches_a_showing_entered_by_hand_keeps_its_id_and_omitted_fields(
         ("DUNE,1,2027-03-02,19:00", "Changed title"),
         ("Other,1,2027-03-02,19:00", "Changed title titles ends_at"),
     ] {
-        let check = check(&rows(text), &opening);
+        let check = check_bytes(rows(text).as_bytes(), &json!({"staff_changes": "overwrite"}), &opening);
         assert_eq!(
             (changes(&check).concat().as_str(), check.showings[0].showing.showing.as_str()),
             (expected, "premiere")
@@ -315,12 +318,13 @@ fn the_film_and_the_start_of_a_showing_with_sold_seats_change_only_when_confirme
         ("Dune,1,2027-03-02,19:20", "Changed starts_at ends_at"),
         ("Other,1,2027-03-02,19:00", "Changed title titles ends_at"),
     ] {
-        let answered = |answer| {
-            changes(&check_bytes(rows(text).as_bytes(), &json!({"sold_showings": answer}), &opening))
+        let answered = |answer: Option<&str>| {
+            let options = json!({"sold_showings": answer, "staff_changes": "overwrite"});
+            check_bytes(rows(text).as_bytes(), &options, &opening)
         };
-        assert_eq!(outcome(&check(&rows(text), &opening)), ["2 SoldShowing"]);
-        assert_eq!(answered("keep"), ["Sold"]);
-        assert_eq!(answered("change"), [changed]);
+        assert_eq!(outcome(&answered(None)), ["2 SoldShowing"]);
+        assert_eq!(changes(&answered(Some("keep"))), ["Sold"]);
+        assert_eq!(changes(&answered(Some("change"))), [changed]);
     }
 }
 

@@ -1,12 +1,12 @@
-//! Warnings about what an import, a copy or a new opening may do but probably does not intend, and notes about what it
-//! probably does intend.
+//! Warnings about what an import, a copy or a new opening may do but probably does not intend.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::HashMap;
 
 use serde::Serialize;
 use usher_events::time::Timestamp;
 
 use super::names::ShownPlaces;
+use super::standard_changes::{MIXED_STANDARDS, StandardChange, amounts_by_hall};
 use super::standards::PriceDoubt;
 use super::times::wall_clock;
 use super::{NewHall, Programme, ScheduledShowing};
@@ -15,33 +15,34 @@ use crate::count_with_noun;
 const MAX_NAMED_SHOWINGS: usize = 5;
 const MAX_NAME_CHARS: usize = 100;
 
-/// What a warning or a note is about. For a value that you do not know, show its `message`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
+/// What a warning is about. For a value that you do not know, show its `message`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "kebab-case")]
 #[schema(as = ScheduleWarningKind)]
 pub(super) enum WarningKind {
+    // The most harmful comes first.
     AfterSaleEnd,
     UncertainPrices,
+    MistypedBand,
+    MixedStandards,
+    OutdatedTable,
     OutdatedBand,
     LowerPrices,
     OmittedDay,
-    NewStandard,
-    OneOffPrices,
-    OutdatedTable,
-    SharedBand,
-    MistypedBand,
 }
 
-/// A warning or a note about some showings.
+/// A warning about some showings.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 #[schema(as = ScheduleWarning)]
 pub(super) struct Warning {
     pub(super) kind: WarningKind,
+    /// True if a price may be wrong. Send the `requests` only if your user confirms the prices.
+    pub(super) is_about_prices: bool,
     /// The cause and the first showings, in English.
     pub(super) message: String,
     /// The ids of the showings, by start.
     pub(super) showings: Vec<String>,
-    /// For `outdated-band`, `shared-band` and `mistyped-band`, the band's name.
+    /// For `outdated-band` and `mistyped-band`, the band's name.
     #[serde(skip_serializing_if = "Option::is_none")]
     band: Option<String>,
     /// For `mistyped-band`, the unused band with nearly the same name.
@@ -50,43 +51,38 @@ pub(super) struct Warning {
     /// For `uncertain-prices`, both amounts.
     #[serde(skip_serializing_if = "Option::is_none")]
     doubt: Option<PriceDoubt>,
-    /// For `new-standard`, `one-off-prices` and `outdated-table`, the standard prices and then the table's. For
-    /// `shared-band`, the halls' standard prices. For `mistyped-band`, the prices that apply and then the similar band's.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(example = "Prime 15.00 EUR -> 16.00 EUR")]
-    amounts: Option<String>,
+    /// For `mixed-standards` and `outdated-table`, each hall's standard prices and then the table's. For
+    /// `mistyped-band`, the prices that apply and then those with the similar band's rows.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    differences: Vec<StandardChange>,
 }
 
-/// The showings with one concern share a warning. The most harmful comes first.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
+/// The showings with one concern share a warning.
+#[derive(PartialEq, Eq)]
 pub(super) enum Concern {
     AfterSaleEnd(Timestamp),
     UncertainPrices(PriceDoubt),
-    MistypedBand { band: String, similar: String, amounts: String },
-    OutdatedTable(String),
-    SharedBand { band: String, amounts: String },
-    NewStandard(String),
-    OneOffPrices(String),
+    MistypedBand { band: String, similar: String, differences: Vec<StandardChange> },
+    MixedStandards(Vec<StandardChange>),
+    OutdatedTable(Vec<StandardChange>),
     OutdatedBand(String),
     LowerPrices,
     OmittedDay,
 }
 
 impl Concern {
-    fn is_note(&self) -> bool {
-        matches!(self, Self::NewStandard(_) | Self::OneOffPrices(_))
-    }
-
     fn warning(self, showings: Vec<String>, names: &str, zone: Option<&str>) -> Warning {
         let count = count_with_noun(showings.len(), "showing", "showings");
         let new = |kind, cause: String| Warning {
             kind,
+            is_about_prices: !matches!(kind, WarningKind::AfterSaleEnd | WarningKind::OmittedDay),
             message: format!("{cause}: {names}"),
             showings,
             band: None,
             similar_band: None,
             doubt: None,
-            amounts: None,
+            differences: Vec::new(),
         };
 
         match self {
@@ -98,39 +94,27 @@ impl Concern {
                 let cause = format!("{doubt}. The standard applies to {count}");
                 Warning { doubt: Some(doubt), ..new(WarningKind::UncertainPrices, cause) }
             }
-            Self::MistypedBand { band, similar, amounts } => {
+            Self::MistypedBand { band, similar, differences } => {
                 let cause = format!(
-                    "the band `{band}` lacks prices that the unused band `{similar}` has ({amounts}), so the standard \
-                     ones apply to {count}"
+                    "the band `{band}` lacks prices that the unused band `{similar}` has ({}), so the standard ones \
+                     would apply to {count}",
+                    amounts_by_hall(&differences)
                 );
                 let warning = new(WarningKind::MistypedBand, cause);
-                Warning { band: Some(band), similar_band: Some(similar), amounts: Some(amounts), ..warning }
+                Warning { band: Some(band), similar_band: Some(similar), differences, ..warning }
             }
-            Self::OutdatedTable(amounts) => {
-                let cause = format!(
-                    "the price table may be out of date, because no hall in the file has its standard prices \
-                     ({amounts}). This concerns {count}"
-                );
-                Warning { amounts: Some(amounts), ..new(WarningKind::OutdatedTable, cause) }
+            Self::MixedStandards(differences) => {
+                let cause =
+                    format!("{MIXED_STANDARDS} ({}). This concerns {count}", amounts_by_hall(&differences));
+                Warning { differences, ..new(WarningKind::MixedStandards, cause) }
             }
-            Self::SharedBand { band, amounts } => {
+            Self::OutdatedTable(differences) => {
                 let cause = format!(
-                    "the band `{band}` is used in halls whose standard prices differ ({amounts}). It applies to {count}"
+                    "the price table may be out of date, because no hall has its standard prices ({}). This concerns \
+                     {count}",
+                    amounts_by_hall(&differences)
                 );
-                Warning { band: Some(band), amounts: Some(amounts), ..new(WarningKind::SharedBand, cause) }
-            }
-            Self::NewStandard(amounts) => {
-                let cause = format!(
-                    "the price table becomes the hall's standard ({amounts}), because the file seems to be the hall's \
-                     programme. It has {count}"
-                );
-                Warning { amounts: Some(amounts), ..new(WarningKind::NewStandard, cause) }
-            }
-            Self::OneOffPrices(amounts) => {
-                let cause = format!(
-                    "the hall's standard stays, and the price table ({amounts}) applies only to {count}"
-                );
-                Warning { amounts: Some(amounts), ..new(WarningKind::OneOffPrices, cause) }
+                Warning { differences, ..new(WarningKind::OutdatedTable, cause) }
             }
             Self::OutdatedBand(band) => {
                 let cause = format!("the remembered prices of the band `{band}` may be outdated for {count}");
@@ -154,7 +138,7 @@ pub(super) struct Warnings<'a> {
     places: ShownPlaces<'a>,
     /// The names of the halls that the opening lacks, by plan.
     new_halls: HashMap<String, String>,
-    showings: BTreeMap<Concern, Vec<ScheduledShowing>>,
+    showings: Vec<(Concern, Vec<ScheduledShowing>)>,
 }
 
 impl<'a> Warnings<'a> {
@@ -163,7 +147,7 @@ impl<'a> Warnings<'a> {
             programme,
             places: ShownPlaces::new(programme),
             new_halls: HashMap::new(),
-            showings: BTreeMap::new(),
+            showings: Vec::new(),
         }
     }
 
@@ -177,17 +161,15 @@ impl<'a> Warnings<'a> {
     }
 
     pub(super) fn add(&mut self, concern: Concern, showing: &ScheduledShowing) {
-        self.showings.entry(concern).or_default().push(showing.clone());
+        self.add_all(concern, &[showing]);
     }
 
-    pub(super) fn add_all<'s>(
-        &mut self,
-        concern: Concern,
-        showings: impl IntoIterator<Item = &'s &'s ScheduledShowing>,
-    ) {
-        let mut showings = showings.into_iter().copied().cloned().peekable();
-        if showings.peek().is_some() {
-            self.showings.entry(concern).or_default().extend(showings);
+    pub(super) fn add_all(&mut self, concern: Concern, showings: &[&ScheduledShowing]) {
+        let copies = showings.iter().copied().cloned();
+        match self.showings.iter_mut().rfind(|(known, _)| *known == concern) {
+            Some((_, all)) => all.extend(copies),
+            None if showings.is_empty() => {}
+            None => self.showings.push((concern, copies.collect())),
         }
     }
 
@@ -212,14 +194,11 @@ impl<'a> Warnings<'a> {
         concern.warning(ids, &names.join("; "), showings.first().and_then(|it| it.time_zone.as_deref()))
     }
 
-    /// Returns the warnings and the notes.
-    pub(super) fn finish(mut self) -> (Vec<Warning>, Vec<Warning>) {
-        let mut warnings = Vec::new();
-        let mut notes = Vec::new();
-        for (concern, showings) in std::mem::take(&mut self.showings) {
-            let list = if concern.is_note() { &mut notes } else { &mut warnings };
-            list.push(self.describe(concern, showings));
-        }
-        (warnings, notes)
+    pub(super) fn finish(mut self) -> Vec<Warning> {
+        let concerns = std::mem::take(&mut self.showings).into_iter();
+        let mut warnings =
+            Vec::from_iter(concerns.map(|(concern, showings)| self.describe(concern, showings)));
+        warnings.sort_by_key(|warning| warning.kind);
+        warnings
     }
 }

@@ -1,4 +1,4 @@
-//! What a price table does to a hall that plays daily at 14,000 won, with each flag and without one.
+//! What a price table does to a hall that plays daily at 14,000 won, with each flag, and when the command stops instead.
 
 use serde_json::json;
 
@@ -11,6 +11,15 @@ pub(super) fn imax(day: i8) -> Row {
 
 pub(super) fn morning(row: Row, band: &'static str) -> Row {
     Row { hour: 9, band, ..row }
+}
+
+/// Like `table`, with rows for an IMAX whose standard price is `premium`.
+pub(super) fn table_with_imax(standard: u64, premium: u64) -> String {
+    format!(
+        "Hall,Band,Category,Adult (KRW),Youth (KRW)\n,,Standard,{standard},11000\n,Morning,Standard,{},7000\n\
+         IMAX,,Standard,{premium},11000\nIMAX,Morning,Standard,17000,10000\n",
+        standard - 5_000
+    )
 }
 
 impl Chain {
@@ -50,71 +59,62 @@ async fn next_week_keeps_the_standard_without_a_table_and_with_an_unchanged_one(
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_rise_or_a_cut_with_a_whole_week_lasts_with_or_without_the_flag() {
+async fn a_rise_or_a_cut_with_a_whole_week_lasts() {
     let _permit = machine::light_permit().await;
-    for (price, flag) in [(15_000, ""), (13_000, ""), (15_000, "--new-standard"), (13_000, "--new-standard")]
-    {
+    for price in [15_000, 13_000] {
         let chain = Chain::with_first_week().await;
-        let flags = format!("--prices prices.csv {flag}");
+        let flags = "--prices prices.csv --new-standard";
 
         chain.write("prices.csv", &table(price));
         chain.publish("jeju-w2", &daily(8..=14), &format!("{NEXT_WEEK} {flags}")).await.unwrap();
-        assert_eq!(chain.price_after("jeju-w2", 28).await, price, "a new draft {flag}");
+        assert_eq!(chain.price_after("jeju-w2", 28).await, price, "a new draft");
 
-        chain.amend("jeju-w1", &daily(1..=7), &flags).unwrap();
-        assert_eq!(chain.price_after("jeju-w1", 29).await, price, "the same week again {flag}");
+        chain.amend("jeju-w1", &daily(1..=7), flags).unwrap();
+        assert_eq!(chain.price_after("jeju-w1", 29).await, price, "the same week again");
 
         chain.write("prices.csv", &table(price + 100));
-        chain.amend("jeju-w2", &daily(15..=21), &flags).unwrap();
+        chain.amend("jeju-w2", &daily(15..=21), flags).unwrap();
         chain.amend("jeju-w2", &[film(22)], "").unwrap();
-        assert_eq!(chain.price("jeju-w2", film(22)).await, price + 100, "an added week {flag}");
+        assert_eq!(chain.price("jeju-w2", film(22)).await, price + 100, "an added week");
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn after_a_rise_the_old_table_stops_a_bands_only_import_and_undoes_the_rise_without_a_flag() {
+async fn after_a_rise_the_old_table_stops_the_next_week_even_without_strict() {
     let _permit = machine::light_permit().await;
     let chain = Chain::with_first_week().await;
     chain.write("raised.csv", &table(15_000));
     chain.amend("jeju-w1", &daily(1..=7), "--prices raised.csv --new-standard").unwrap();
-    let weekly = format!("{NEXT_WEEK} --prices prices.csv");
+    let weekly =
+        format!("eval \"$(declare -f publish | sed s/--strict//)\"; {NEXT_WEEK} --prices prices.csv");
 
     let stop = chain.publish("jeju-w2", &[film(8)], &format!("{weekly} --bands-only")).await.unwrap_err();
     assert_says(&stop, "warning", &["Jeju · Hall 1", "15000 KRW -> 14000 KRW"]);
 
-    let lenient = format!("eval \"$(declare -f publish | sed s/--strict//)\"; {weekly} --bands-only");
-    chain.publish("jeju-w2", &[film(8)], &lenient).await.unwrap();
-    assert_eq!(chain.price("jeju-w2", film(8)).await, 15_000);
-
-    let output = chain.publish("unstated", &[film(9)], &weekly).await.unwrap();
-    assert_says(&output, "note", &["becomes the hall's standard", "15000 KRW -> 14000 KRW", "--bands-only"]);
-    assert_eq!(chain.price("unstated", film(9)).await, 14_000);
+    let asked = chain.publish("jeju-w2", &[film(8)], &weekly).await.unwrap_err();
+    for part in ["15000 KRW -> 14000 KRW", ": --new-standard", ": --one-off-prices", ": --bands-only"] {
+        assert!(asked.contains(part), "{asked}");
+    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn one_weekly_table_keeps_a_premium_halls_prices_only_if_it_is_for_the_bands() {
+async fn one_weekly_table_gives_a_premium_hall_bands_only_if_it_names_that_hall() {
     let _permit = machine::light_permit().await;
     let chain = Chain::with_imax().await;
     let weekly = format!("{NEXT_WEEK} --prices prices.csv");
-    let bands_only = format!("{weekly} --bands-only");
 
-    let shared = [morning(film(8), "Morning"), morning(imax(8), "Morning")];
-    let stop = chain.publish("jeju-w2", &shared, &bands_only).await.unwrap_err();
-    assert_says(
-        &stop,
-        "warning",
-        &["`Morning`", "Hall 1: Standard Adult 14000", "IMAX: Standard Adult 20000"],
-    );
+    let unnamed = [film(8), morning(imax(8), "IMAX Morning")];
+    let stop = chain.publish("jeju-w2", &unnamed, &format!("{weekly} --bands-only")).await.unwrap_err();
+    assert!(stop.contains("`Jeju · IMAX`") && stop.contains("with a `Hall` column"), "{stop}");
+    let stop = chain.publish("jeju-w2", &[imax(8)], &format!("{weekly} --new-standard")).await.unwrap_err();
+    assert_says(&stop, "warning", &["IMAX: Standard Adult 20000 KRW -> 14000 KRW", "`Hall`"]);
 
-    let rows = [film(8), imax(8), shared[0], morning(imax(8), "IMAX Morning")];
-    chain.publish("jeju-w2", &rows, &bands_only).await.unwrap();
+    chain.write("prices.csv", &table_with_imax(14_000, 20_000));
+    let rows = [film(8), imax(8), morning(film(8), "Morning"), morning(imax(8), "Morning")];
+    chain.publish("jeju-w2", &rows, &weekly).await.unwrap();
     for (row, price) in rows.into_iter().zip([14_000, 20_000, 9_000, 17_000]) {
         assert_eq!(chain.price("jeju-w2", row).await, price, "{row:?}");
     }
-
-    let output = chain.publish("unstated", &[film(9), imax(9)], &weekly).await.unwrap();
-    assert_says(&output, "note", &["becomes the hall's standard", "20000 KRW -> 14000 KRW", "IMAX"]);
-    assert_eq!(chain.price("unstated", imax(9)).await, 14_000);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -131,58 +131,41 @@ async fn with_bands_only_a_new_layout_keeps_its_halls_prices_and_a_new_hall_take
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_opera_in_or_just_after_the_week_keeps_its_price_to_itself_with_or_without_the_flag() {
-    let _permit = machine::light_permit().await;
-    for (day, flag) in [4, 7, 8].into_iter().flat_map(|day| [(day, ""), (day, "--one-off-prices")]) {
-        let chain = Chain::with_first_week().await;
-        chain.write("opera.csv", &table(40_000));
-
-        let output = chain.amend("jeju-w1", &[evening(day)], &format!("--prices opera.csv {flag}")).unwrap();
-        if flag.is_empty() {
-            assert_says(&output, "note", &["standard stays", "14000 KRW -> 40000 KRW", "--new-standard"]);
-        }
-        assert_eq!(chain.price("jeju-w1", evening(day)).await, 40_000, "day {day} {flag}");
-        assert_eq!(chain.price_after("jeju-w1", 9).await, 14_000, "day {day} {flag}");
-    }
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn operas_weeks_ahead_keep_the_standard_but_stop_next_week_unless_its_table_confirms_it() {
-    let _permit = machine::light_permit().await;
-    for (days, flag) in [(&[26][..], ""), (&[8, 15, 22, 29], ""), (&[26], "--one-off-prices")] {
-        let chain = Chain::with_first_week().await;
-        chain.write("opera.csv", &table(40_000));
-        let operas = Vec::from_iter(days.iter().copied().map(evening));
-        chain.amend("jeju-w1", &operas, &format!("--prices opera.csv {flag}")).unwrap();
-
-        let stop = chain.publish("jeju-w2", &[film(9)], NEXT_WEEK).await.unwrap_err();
-        assert_says(&stop, "warning", &["last week", "Adult 14000 KRW", "Adult 40000 KRW"]);
-
-        let confirmed = format!("{NEXT_WEEK} --prices prices.csv --bands-only");
-        chain.publish("jeju-w2", &[film(9)], &confirmed).await.unwrap();
-        assert_eq!(chain.price("jeju-w2", film(9)).await, 14_000, "{days:?} {flag}");
-    }
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_table_with_one_column_keeps_the_youth_price_and_a_note_says_how_to_remove_it() {
+async fn operas_sell_one_ticket_type_and_keep_their_price_to_themselves_even_weeks_ahead() {
     let _permit = machine::light_permit().await;
     let chain = Chain::with_first_week().await;
-    let ticket_types = async |day| {
-        let (_, mut showing) = chain.showing("jeju-w1", evening(day)).await;
-        showing["effective_prices"]["ticket_types"].take()
-    };
-    let flags = "--prices concert.csv --one-off-prices";
+    chain.write("opera.csv", "Category,Price (KRW)\nStandard,40000\n");
+    let operas = [4, 26].map(evening);
 
-    chain.write("concert.csv", "Category,Price (KRW)\nStandard,33000\n");
-    let output = chain.amend("jeju-w1", &[evening(3)], flags).unwrap();
-    assert_says(&output, "note", &["Jeju · Hall 1: Standard Youth 11000 KRW", "a column of dashes"]);
-    assert_eq!(ticket_types(3).await[1]["category_prices"]["Standard"]["amount"], 11_000);
+    chain.amend("jeju-w1", &operas, "--prices opera.csv").unwrap_err();
+    chain.amend("jeju-w1", &operas, "--prices opera.csv --one-off-prices").unwrap();
+    let (_, opera) = chain.showing("jeju-w1", operas[0]).await;
+    assert_eq!(opera["effective_prices"]["ticket_types"], json!([{"name": "Adult"}]));
+    assert_eq!(chain.price("jeju-w1", operas[1]).await, 40_000);
+    assert_eq!(chain.price_after("jeju-w1", 9).await, 14_000);
+}
 
-    chain.write("concert.csv", "Category,Adult (KRW),Youth (KRW)\nStandard,33000,-\n");
-    let output = chain.amend("jeju-w1", &[evening(4)], flags).unwrap();
-    assert!(!output.contains("note:"), "{output}");
-    assert!(!ticket_types(4).await.to_string().contains("Youth"));
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_corrected_week_keeps_a_gala_and_asks_once_if_the_galas_own_row_changes() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_first_week().await;
+    chain.reprice(&[film(1)], 40_000).await;
+    let mut week = daily(1..=7);
+    let amend =
+        |week: &[Row], answer: &str| chain.amend("jeju-w1", week, &format!("--prices prices.csv {answer}"));
+
+    week[1].band = "Morning";
+    let output = amend(&week, "").unwrap();
+    assert!(output.contains("1 changed, 5 unchanged, 1 kept as staff changed it"), "{output}");
+
+    week[0].band = "Morning";
+    assert!(amend(&week, "").unwrap_err().contains("--keep hall-1-0401-1400"));
+    amend(&week, "--staff-changes keep").unwrap();
+    assert!(amend(&week, "").unwrap().ends_with("Nothing to import.\n"));
+    assert_eq!(chain.price("jeju-w1", film(1)).await, 40_000);
+
+    amend(&week, "--staff-changes overwrite").unwrap();
+    assert_eq!(chain.price("jeju-w1", film(1)).await, 9_000);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -247,7 +230,7 @@ async fn a_purpose_without_a_table_is_refused_unless_an_earlier_release_accepted
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_mistyped_band_stops_the_week_and_the_preview_ends_with_its_notes_and_warnings() {
+async fn a_mistyped_band_stops_the_week_and_a_corrected_one_ends_the_preview_with_its_notes() {
     let _permit = machine::light_permit().await;
     let chain = Chain::with_first_week().await;
     chain.write("prime.csv", "Row,Seat,Category\nA,1,Standard\nB,1,Prime\n");
@@ -263,9 +246,8 @@ async fn a_mistyped_band_stops_the_week_and_the_preview_ends_with_its_notes_and_
     };
 
     let stop = publish("IMAX Weeknd").await.unwrap_err();
-    let (_, end) = stop.rsplit_once("\nnew: ").unwrap();
-    assert_says(end, "warning", &["`IMAX Weekend` lacks", "`IMAX Weeknd`", "Prime 16000 KRW -> 23000 KRW"]);
-    assert_says(end, "note", &["`Studio`: not added"]);
+    assert_says(&stop, "warning", &["`IMAX Weekend` lacks", "`IMAX Weeknd`", "Prime 16000 KRW -> 23000 KRW"]);
 
-    publish("IMAX Weekday").await.unwrap();
+    let output = publish("IMAX Weekday").await.unwrap();
+    assert_says(output.rsplit_once("\nnew: ").unwrap().1, "note", &["`Studio`: not added"]);
 }

@@ -34,7 +34,7 @@ impl Comparison<'_> {
         omitted
     }
 
-    /// Warns about coming showings on days for which the file has no row in their hall, if their rows may have been
+    /// Warns about coming showings in the file's halls, on days for which it has no row there, if their rows may have been
     /// deleted. They are never removed, because a file need not be the whole programme.
     pub(super) fn warn_of_omitted_days(
         &mut self,
@@ -49,8 +49,6 @@ impl Comparison<'_> {
         let omitted = HashSet::<_>::from_iter(omitted);
 
         let purpose = self.options.table_purpose();
-        // Every hall in the file gets a new standard, so leaving out a whole hall is the way to keep its prices.
-        let may_omit_halls = purpose == Some(TablePurpose::NewStandard);
         // A file with one-off prices lists only a special event. So an existing showing counts as missing from it only
         // if it has the prices of one of the file's rows.
         let may_belong_to_file = |old: &ScheduledShowing| {
@@ -59,7 +57,7 @@ impl Comparison<'_> {
         };
 
         let mut unlisted = HashMap::<_, Vec<_>>::new();
-        for room in self.by_room.keys().filter(|room| !may_omit_halls || rooms.contains(room)) {
+        for &room in &rooms {
             for (at, old) in self.unmatched_in(room).filter(|(_, old)| may_belong_to_file(old)) {
                 if !old.cancelled && old.starts_at > now && !omitted.contains(&at) && !self.is_kept(old) {
                     let day = business_day_at(old.starts_at, old.time_zone.as_deref().or(Some(&first.zone)));
@@ -70,9 +68,9 @@ impl Comparison<'_> {
 
         let repeated = self.matched.len();
         let repeats_most = unlisted.values().map(Vec::len).sum::<usize>() <= repeated.div_ceil(2);
-        unlisted.retain(|(room, day), showings| {
+        unlisted.retain(|(_, day), showings| {
             let days_outside = (first.date - *day).get_days().max((*day - last_day).get_days());
-            let is_gap = days_outside <= 0 && rooms.contains(room);
+            let is_gap = days_outside <= 0;
             let was_only_row = repeated > 0 && days_outside <= 1 && showings.len() == 1;
             repeats_most || is_gap || was_only_row
         });

@@ -1,92 +1,188 @@
-//! Warnings and notes about prices that only the command line can give, because it reads the table and the earlier
-//! opening itself.
+//! Reads the price table for each hall, and finds the price problems that only the command line can see, because it reads
+//! the table and the earlier opening itself.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::HashSet;
 
-use usher_halls::{is_same_list, price_differences, price_list, short_list};
+use usher_events::prices::Prices;
+use usher_halls::{is_same_list, price_differences};
 
 use super::PreparedHalls;
+use crate::prices::TableMapping;
+use crate::schedule::halls::Room;
 use crate::schedule::options::TablePurpose;
 use crate::schedule::preview::PRICES_REMEDY;
+use crate::schedule::shared_prices::{SharedPrices, UnusedGroups, all_categories};
 use crate::schedule::standards::Standards;
-use crate::schedule::{Hall, ScheduleCheck};
+use crate::schedule::{Hall, ImportFiles, ScheduleCheck, ScheduleError};
 use crate::text::sanitize;
 
-/// Returns the bands of the showings that are imported into `hall`. The standard prices have the empty name.
-fn bands_in<'a>(check: &'a ScheduleCheck, hall: &Hall) -> HashSet<&'a str> {
-    let lines = check.showings.iter().filter(|it| it.is_imported() && it.showing.plan == hall.plan);
-    lines.map(|line| line.showing.band.as_deref().unwrap_or_default()).collect()
+/// Returns whether the import gives any showing in `hall` the standard prices, or has no showing there to tell by.
+fn relies_on_standard(check: &ScheduleCheck, hall: &Hall) -> bool {
+    let mut lines =
+        check.showings.iter().filter(|it| it.is_imported() && it.showing.plan == hall.plan).peekable();
+    lines.peek().is_none() || lines.any(|line| line.showing.band.as_deref().is_none_or(str::is_empty))
 }
 
 impl PreparedHalls {
-    pub(in crate::schedule) fn check_prices(&mut self, check: &ScheduleCheck, purpose: Option<TablePurpose>) {
-        self.report_doubts(check, purpose);
-        self.warn_of_outdated_prices(check);
-        if purpose != Some(TablePurpose::BandsOnly) {
-            self.note_inherited_amounts(check);
+    /// Gives each hall the bands of `--prices`. A new hall without prices also gets the standard ones in its plan.
+    pub(in crate::schedule) fn read_table(
+        &mut self,
+        files: &ImportFiles,
+        mapping: &TableMapping,
+    ) -> Result<(), ScheduleError> {
+        let Some(path) = &files.prices else { return files.options.check_needs_no_table() };
+        let table = SharedPrices {
+            file: files.price_file.open(path, mapping)?,
+            path,
+            hints: &files.hints,
+            mapping,
+            categories: all_categories(self.plans.values()),
+            is_for_chain: files.rows.is_some(),
+        };
+        self.encodings.add(path, table.file.encoding());
+
+        let is_one_off = files.options.table_purpose() == Some(TablePurpose::OneOff);
+        let standards = Standards::new(&self.programme);
+        let current = Vec::from_iter(self.programme.halls.iter().map(|hall| {
+            standards.at(&hall.plan, hall.venue.as_ref()).map_or_else(Default::default, |it| {
+                let later = Vec::from_iter(it.standard.later.iter().map(|later| it.complete(&later.prices)));
+                (it.complete_standard(), later, it.showings.is_empty())
+            })
+        }));
+
+        for (hall, (current, later, is_unused)) in self.programme.halls.iter_mut().zip(current) {
+            let Some(plan) = self.plans.get_mut(&hall.plan) else { continue };
+            let read = table.rows_for(hall, plan, &current).and_then(|rows| {
+                let Some(mut rows) = rows else { return Ok(None) };
+                let bands = match is_one_off {
+                    true => rows.over(hall, &Prices::default())?,
+                    false => rows.over_any(hall, &current, &later)?,
+                };
+                Ok(Some((rows.group, bands)))
+            });
+
+            match read {
+                Ok(Some(read)) => (hall.price_group, hall.bands) = read,
+                // An event must not sell at the hall's usual prices because its table leaves the hall out.
+                Ok(None) if is_one_off => drop(hall.bands.insert(String::new(), Prices::default())),
+                Ok(None) => {}
+                Err(faults) if is_unused => {
+                    drop(self.table_errors.insert(hall.plan.clone(), self.encodings.error(path, faults)))
+                }
+                Err(faults) => return Err(self.encodings.error(path, faults)),
+            }
+
+            let takes_table = hall.is_from_file() && hall.prices.is_empty() && !is_one_off;
+            if let Some(standard) = hall.table_standard().filter(|_| takes_table).cloned() {
+                hall.set_plan_prices(plan, standard);
+                hall.is_priced_by_table = true;
+            }
         }
+
+        let has_rows = |hall: &Hall| table.file.group_for(&hall.place_names()).is_some();
+        match self.programme.halls.first() {
+            Some(hall) if !table.is_for_chain && !self.programme.halls.iter().any(has_rows) => {
+                Err(table.no_rows_error(hall))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Fails if the price table fits no hall, or does not fit one that the schedule uses.
+    pub(in crate::schedule) fn check_table(&mut self, check: &ScheduleCheck) -> Result<(), ScheduleError> {
+        let fits_none = self.programme.halls.iter().all(|hall| hall.bands.is_empty());
+        self.table_errors
+            .retain(|plan, _| fits_none || check.showings.iter().any(|it| it.showing.plan == *plan));
+        self.table_errors.pop_first().map_or(Ok(()), |(_, error)| Err(error))
+    }
+
+    /// Returns each problem with its answer.
+    pub(in crate::schedule) fn price_problems(
+        &self,
+        check: &ScheduleCheck,
+        files: &ImportFiles,
+    ) -> Vec<String> {
+        let purpose = files.options.table_purpose();
+        let mut problems = self.doubts(check, purpose);
+        problems.extend(self.outdated_prices(check, purpose));
+        problems.extend(self.unused_rows(check, files).filter(|_| !files.options.ignore_unused_rows));
+        problems
     }
 
     /// Reports the doubts about the standard prices of copied halls, unless the price table settles them.
-    fn report_doubts(&mut self, check: &ScheduleCheck, purpose: Option<TablePurpose>) {
-        for (at, doubt) in std::mem::take(&mut self.doubts) {
-            let hall = &self.programme.halls[at];
-            let is_settled = hall.bands.get("").is_some_and(|table| match purpose {
-                None | Some(TablePurpose::NewStandard) => true,
-                Some(TablePurpose::OneOff) => false,
-                Some(TablePurpose::BandsOnly) => {
-                    let bands = bands_in(check, hall);
-                    is_same_list(table, &hall.prices) || !(bands.is_empty() || bands.contains(""))
-                }
+    fn doubts(&self, check: &ScheduleCheck, purpose: Option<TablePurpose>) -> Vec<String> {
+        let open =
+            self.doubts.iter().map(|(at, doubt)| (&self.programme.halls[*at], doubt)).filter(|(hall, _)| {
+                let is_settled = hall.table_standard().is_some_and(|table| match purpose {
+                    Some(TablePurpose::OneOff) => false,
+                    _ if check.standard_changes.iter().any(|it| it.is_about(hall)) => true,
+                    _ => {
+                        let mut later = hall.inherited_facts.later.iter().map(|it| &it.prices);
+                        is_same_list(table, &hall.prices)
+                            || later.any(|prices| is_same_list(table, prices))
+                            || !relies_on_standard(check, hall)
+                    }
+                });
+                !is_settled
             });
-            if is_settled {
-                continue;
-            }
 
+        Vec::from_iter(open.map(|(hall, doubt)| {
             let opening = hall.origin.as_deref().unwrap_or_default();
             let cause = sanitize(&format!("{} in `{opening}`: {doubt}", hall.place_name()));
-            self.warnings.push(format!("{cause}\n  {PRICES_REMEDY}"));
-        }
+            format!("{cause}\n  {PRICES_REMEDY}")
+        }))
     }
 
-    /// Warns of the halls that keep prices which the earlier opening has changed.
-    fn warn_of_outdated_prices(&mut self, check: &ScheduleCheck) {
-        for (at, standard) in std::mem::take(&mut self.earlier_standards) {
-            let hall = &self.programme.halls[at];
+    /// Reports the halls that keep prices which the earlier opening has changed.
+    fn outdated_prices(&self, check: &ScheduleCheck, purpose: Option<TablePurpose>) -> Vec<String> {
+        Vec::from_iter(self.earlier_standards.iter().filter_map(|(at, standard)| {
+            let hall = &self.programme.halls[*at];
             let own = hall.stated.as_ref().map_or(&hall.prices, |stated| &stated.standard.prices);
-            let is_changed = check.standard_changes.iter().any(|it| it.is_about(hall));
-            if !is_changed && standard.is_ordinary(own) && !is_same_list(own, &standard.prices) {
-                let change = price_differences(own, &standard.prices);
-                let cause = format!(
-                    "{}: the draft lacks a price change of the earlier opening: {change}",
-                    hall.place_name()
-                );
-                self.warnings.push(format!("{}\n  {PRICES_REMEDY}", sanitize(&cause)));
+            let is_stated = check.standard_changes.iter().any(|it| it.is_about(hall))
+                || (purpose == Some(TablePurpose::NewStandard) && hall.table_standard().is_some());
+            if is_stated || !standard.is_ordinary(own) || is_same_list(own, &standard.prices) {
+                return None;
             }
-        }
+
+            let change = price_differences(own, &standard.prices);
+            let cause = format!(
+                "{}: the draft lacks a price change of the earlier opening: {change}",
+                hall.place_name()
+            );
+            Some(format!("{}\n  {PRICES_REMEDY}", sanitize(&cause)))
+        }))
     }
 
-    /// A concert's table with one column would otherwise sell youth tickets at a film's price, and nobody would notice.
-    fn note_inherited_amounts(&mut self, check: &ScheduleCheck) {
-        let standards = Standards::new(&self.programme);
-        let mut halls = BTreeMap::<_, Vec<_>>::new();
-        for difference in &check.table_differences {
-            let Some(standard) = standards.at(&difference.plan, difference.venue.as_ref()) else { continue };
-            let amounts = price_list(&standard.hall.inherited);
-            if !amounts.is_empty() {
-                halls.entry(amounts).or_default().push(standard.hall.place_name());
-            }
+    /// A hall that takes its prices from the table has nothing to compare them with, so a mistyped `Hall` would give it
+    /// the general rows unnoticed.
+    fn unused_rows(&self, check: &ScheduleCheck, files: &ImportFiles) -> Option<String> {
+        let is_one_off = files.options.table_purpose() == Some(TablePurpose::OneOff);
+        let priced = check.showings.iter().filter(|line| line.sets_prices());
+        let plans = HashSet::<_>::from_iter(priced.map(|line| &line.showing.plan));
+        let takes_table = |hall: &&Hall| {
+            (plans.contains(&hall.plan) && (is_one_off || hall.is_priced_by_table))
+                || check.standard_changes.iter().any(|it| it.is_about(hall))
+        };
+        let halls = &self.programme.halls;
+        let takers =
+            Vec::from_iter(halls.iter().filter(takes_table).map(|it| (it.place_names(), &it.price_group)));
+        if takers.is_empty() {
+            return None;
         }
 
-        self.notes.extend(halls.into_iter().map(|(amounts, halls)| {
-            let cause = format!(
-                "the price table omits these amounts, so they come from the standard prices of {}: {amounts}",
-                short_list(halls.into_iter())
-            );
-            format!(
-                "{}\n  to change them, add them to the table; to stop selling a ticket type, give it a column of dashes",
-                sanitize(&cause)
-            )
-        }));
+        let chain = files.rows.as_ref().map(|rows| &rows.chain_halls);
+        let is_in_chain = |(venue, hall): &Room| {
+            let mut from_venue =
+                chain.into_iter().flat_map(|halls| halls.range((venue.clone(), hall.clone())..));
+            if venue.is_empty() {
+                from_venue.any(|(_, other)| hall.is_empty() || other == hall)
+            } else {
+                from_venue.next().is_some_and(|(at, other)| at == venue && (hall.is_empty() || other == hall))
+            }
+        };
+
+        let places = Vec::from_iter(halls.iter().map(Hall::place_names));
+        let unused = UnusedGroups::new(files.price_file.get()?, places.iter(), is_in_chain);
+        unused.problem(takers.iter().map(|(place, group)| (place, *group)), chain.is_some())
     }
 }

@@ -15,17 +15,20 @@ pub(in crate::schedule) fn describe_repricing(
     repriced: &[ScheduledShowing],
     kept: &[&ScheduledShowing],
 ) -> String {
-    if changes.is_empty() {
-        return "The halls have these standard prices already.\n".to_owned();
+    if changes.is_empty() && repriced.is_empty() {
+        return "The halls have these prices already.\n".to_owned();
     }
 
     let preview = Preview::new(programme);
-    let mut text = format!("{NEW_STANDARD_HEADING}:\n");
+    let mut text = if changes.is_empty() { String::new() } else { format!("{NEW_STANDARD_HEADING}:\n") };
     for line in changed_standards(changes.iter().map(|(standard, change)| (standard.hall, change))) {
         let _ = writeln!(text, "  {}", sanitize(&line));
     }
     for showing in repriced {
         let _ = writeln!(text, "repriced: {}", sanitize(&preview.summary(showing)));
+        if showing.band.is_some() {
+            let _ = writeln!(text, "  prices: {}", sanitize(&preview.price_list(showing)));
+        }
     }
     for showing in kept {
         let _ = writeln!(text, "kept: {}", sanitize(&preview.summary(showing)));

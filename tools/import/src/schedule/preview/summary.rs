@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use usher_events::halls::SeatLabels;
 use usher_events::plan::Plan;
-use usher_events::prices::Prices;
+use usher_events::prices::{PriceBasis, Prices};
 use usher_events::time::Timestamp;
 use usher_halls::{BlockScope, StandardSource, named_amounts, price_differences, short_list};
 
@@ -44,48 +44,39 @@ pub(in crate::schedule) fn summary(
     }))
 }
 
-/// Describes the table's standard prices in a hall. Returns `None` if its rows without a band do not get them.
-fn table_source(
+fn source(
+    showing: &ScheduledShowing,
     standard: &HallStandard<'_>,
     check: &ScheduleCheck,
     options: &ScheduleOptions,
-) -> Option<String> {
+) -> String {
     let hall = standard.hall;
-    let purpose = options.table_purpose();
-    let is_changed = check.standard_changes.iter().any(|it| it.is_about(hall));
-    let differs = standard.table_difference().is_some();
-    if !hall.bands.contains_key("") || (purpose == Some(TablePurpose::BandsOnly) && !is_changed) {
-        return None;
+    let has_table = hall.table_standard().is_some();
+    if has_table
+        && options.table_purpose() == Some(TablePurpose::OneOff)
+        && showing.price_basis == Some(PriceBasis::Own)
+    {
+        return "one-off, from the price table".to_owned();
     }
-
-    let is_one_off = purpose == Some(TablePurpose::OneOff) || (differs && !is_changed);
-    let has_inherited = named_amounts(&hall.inherited).next().is_some();
-    Some(format!(
-        "{}, from the price table{}",
-        if is_one_off { "one-off" } else { "standard" },
-        if has_inherited { " and, where it has no amount, from the hall" } else { "" }
-    ))
-}
-
-fn source(showing: &ScheduledShowing, standard: &HallStandard<'_>, table_source: Option<&str>) -> String {
-    let hall = standard.hall;
-    if let Some(band) = showing.band.as_ref().filter(|band| !band.is_empty()) {
-        return format!("band `{band}`, from the price table");
+    if let Some(PriceBasis::Band(band)) = &showing.price_basis {
+        let origin = if hall.has_band(&showing.prices, band) { "from the price table" } else { "kept" };
+        return format!("band `{band}`, {origin}");
     }
-    if let Some(text) = table_source.filter(|_| hall.has_band(&showing.prices, "")) {
-        return text.to_owned();
+    if !standard.follows_a_standard(showing) {
+        return "the showing's own, kept".to_owned();
+    }
+    if hall.is_priced_by_table || check.standard_changes.iter().any(|it| it.is_about(hall)) {
+        return "standard, from the price table".to_owned();
     }
     if let Some(opening) = &hall.origin {
         return format!("standard, from the opening `{opening}`");
     }
 
-    let is_plans =
-        standard.standard.source == StandardSource::Plan && standard.is_before_later_change(showing);
-    let text = match (standard.is_ordinary(&showing.prices), standard.has_standard(showing)) {
-        (false, _) => "the showing's own, kept",
-        (true, false) => "an earlier standard, kept",
-        (true, true) if is_plans => "standard, from the hall's plan",
-        (true, true) => "standard, as last changed",
+    let is_plans = standard.standard.source == StandardSource::Plan && standard.is_in_period(showing, None);
+    let text = match (standard.has_standard(showing), is_plans) {
+        (false, _) => "an earlier standard, kept",
+        (true, true) => "standard, from the hall's plan",
+        (true, false) => "standard, as last changed",
     };
     text.to_owned()
 }
@@ -109,9 +100,8 @@ fn all_amounts(mut prices: Prices) -> String {
 fn price_lists(used: &ShowingsByHall<'_>, check: &ScheduleCheck, options: &ScheduleOptions) -> Vec<String> {
     let mut lists = BTreeMap::<_, (usize, BTreeSet<String>)>::new();
     for (standard, showings) in used {
-        let table_source = table_source(standard, check, options);
         for showing in showings {
-            let source = source(showing, standard, table_source.as_deref());
+            let source = source(showing, standard, check, options);
             let key = (source, all_amounts(standard.complete(&showing.prices)));
             let (count, halls) = lists.entry(key).or_default();
             *count += 1;
@@ -140,8 +130,11 @@ pub(super) fn changed_standards<'s>(
 ) -> Vec<String> {
     let mut halls = BTreeMap::<_, Vec<_>>::new();
     for (hall, change) in changes {
-        let amounts = price_differences(&change.before, &change.after);
-        halls.entry(amounts).or_default().push(hall.place_name());
+        let day = change.from.map(|day| format!("from {day}: ")).unwrap_or_default();
+        halls
+            .entry(day + &price_differences(&change.before, &change.after))
+            .or_default()
+            .push(hall.place_name());
     }
 
     halls

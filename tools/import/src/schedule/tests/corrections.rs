@@ -36,11 +36,10 @@ fn each_booked_showing_needs_its_own_answer_and_comes_first_in_the_preview() {
     let showings = json!([showing("late", "A", 1, "02 19:00"), showing("swapped", "B", 2, "02 19:00")]);
     let opening = with_bookings(showings, &["late", "swapped"]);
     let file = "C,1,2027-03-02,10:00\nA,1,2027-03-02,19:20\nA,2,2027-03-02,19:00";
-    let open = answered(file, json!({"change_showings": ["late"]}), &opening);
+    let open = answered(file, json!({"change_showings": ["late"], "staff_changes": "overwrite"}), &opening);
     assert_eq!(offered(&open), ["--keep swapped", "--change swapped"]);
     assert_eq!(*open.faults[0].values, ["B · 2", "2027-03-02 19:00", "3", "A", "2027-03-02 19:00", "2"]);
-    let decided =
-        answered(file, json!({"change_showings": ["late"], "keep_showings": ["swapped"]}), &opening);
+    let decided = answered(file, json!({"change_showings": ["late"], "sold_showings": "keep"}), &opening);
     assert_eq!(changes(&decided), ["New", "Changed starts_at ends_at", "Sold"]);
     let expected = "\
 changed: Tue 2027-03-02 19:20-21:20  A · 1관 [bookings: 2, seats booked or held: 3]
@@ -55,7 +54,7 @@ band `weekend`: the file gives it to no showing; name it in a `Band` column
 1 new, 1 changed, 0 unchanged, 1 kept for its buyers
 ";
     assert_eq!(described(&decided, &opening), expected);
-    let mistyped = answered(file, json!({"sold_showings": "change", "keep_showings": ["swaped"]}), &opening);
+    let mistyped = answered(file, json!({"sold_showings": "keep", "keep_showings": ["swaped"]}), &opening);
     assert_eq!(outcome(&mistyped), ["0 UnknownShowing"]);
 }
 
@@ -108,9 +107,10 @@ fn requests_that_rely_on_a_showing_being_unsold_make_the_writer_check_it() {
 #[test]
 fn a_replacement_film_does_not_inherit_the_end_but_another_format_does() {
     let opening = published(json!([showing("old", "A", 1, "02 19:00")]));
-    let replaced = answered("B,1,2027-03-02,19:00", json!({}), &opening);
-    let change = json!({"showing": "old", "title": "B", "ends_at": null, "only_if_unsold": true});
-    assert_eq!(sent(&replaced.requests), [change]);
+    let replaced = answered("B,1,2027-03-02,19:00", json!({"staff_changes": "overwrite"}), &opening);
+    let change = &sent(&replaced.requests)[0];
+    assert_eq!(json!([change["title"], change["only_if_unsold"]]), json!(["B", true]));
+    assert_eq!(change.get("ends_at"), Some(&Value::Null));
     assert_eq!(
         changes(&check("Film,Format,Hall,Date,Start\nA,3D,1,2027-03-02,19:00", &opening)),
         ["Changed title"]
@@ -233,7 +233,10 @@ fn own_prices_are_reset_only_by_a_band_column_and_the_preview_has_both_amounts()
         described(&without_bands, &opening)
             .contains("keeps its own prices, as the file names no band: Standard 7000")
     );
-    let banded = |band| check(&format!("Film,Hall,Date,Start,Band\nA,1,2027-03-02,19:00,{band}"), &opening);
+    let banded = |band| {
+        let file = format!("Film,Hall,Date,Start,Band\nA,1,2027-03-02,19:00,{band}");
+        check_bytes(file.as_bytes(), &json!({"staff_changes": "overwrite"}), &opening)
+    };
     assert_eq!(changes(&banded("current")), ["Unchanged"]);
     let reset = described(&banded("standard"), &opening);
     assert!(reset.contains("prices, reset to the standard: Standard 7000 KRW -> 14000 KRW"), "{reset}");

@@ -6,7 +6,8 @@ fn showing_in_band(band: &str) -> ScheduleCheck {
     let mut opening = published(json!([]));
     opening["halls"][0]["bands"] =
         json!({"": won(1), "★": won(2), "★★": won(3), "~10시": won(4), "10시~": won(5), "Off-peak": won(6)});
-    check(&format!("Film,Hall,Date,Start,Band\nA,1,2027-03-02,20:00,{band}"), &opening)
+    let file = format!("Film,Hall,Date,Start,Band\nA,1,2027-03-02,20:00,{band}");
+    check_bytes(file.as_bytes(), &json!({"new_standard": true}), &opening)
 }
 
 #[test]

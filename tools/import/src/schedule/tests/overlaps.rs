@@ -105,7 +105,11 @@ fn two_films_swap_their_slots_in_one_request_and_each_takes_its_running_time_alo
     let short = with(showing("late", "Short", 1, "02 19:00"), json!({"ends_at": "2027-03-02T11:00:00Z"}));
     let opening = published(json!([showing("early", "Long", 1, "02 14:00"), short]));
 
-    let check = answered("Short,1,2027-03-02,14:00\nLong,1,2027-03-02,19:00", json!({}), &opening);
+    let check = answered(
+        "Short,1,2027-03-02,14:00\nLong,1,2027-03-02,19:00",
+        json!({"staff_changes": "overwrite"}),
+        &opening,
+    );
     assert_eq!(outcome(&check), ["Short plan-1 2027-03-02 05:00 +60", "Long plan-1 2027-03-02 10:00 +120"]);
     assert_eq!((check.requests.len(), sent(&check.requests).len()), (1, 2));
 }

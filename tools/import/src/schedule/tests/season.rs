@@ -47,15 +47,14 @@ fn a_day_whose_only_row_is_deleted_is_mentioned_and_not_cancelled() {
 }
 
 #[test]
-fn a_file_may_leave_out_a_whole_hall_only_if_it_sets_a_new_standard() {
+fn a_file_may_leave_out_a_whole_hall_but_not_a_day_of_its_own_halls() {
     let mut opening = priced(&[(2, PLAN_PRICE), (3, PLAN_PRICE)]);
     opening["showings"].as_array_mut().unwrap().push(showing("premium", "B", 2, "02 19:00"));
     let warnings = |rows, options| kinds(&answered(rows, options, &opening).warnings);
     let first_hall = "A,1,2027-03-02,19:00\nA,1,2027-03-03,19:00";
 
-    assert_eq!(warnings(first_hall, json!({})), [OmittedDay]);
-    assert_eq!(warnings(first_hall, json!({"new_standard": true})), []);
-    assert_eq!(warnings("A,1,2027-03-02,19:00", json!({"new_standard": true})), [OmittedDay]);
+    assert_eq!(warnings(first_hall, json!({})), []);
+    assert_eq!(warnings("A,1,2027-03-02,19:00", json!({})), [OmittedDay]);
 }
 
 #[test]

@@ -70,7 +70,7 @@ fn the_command_line_refuses_a_hall_name_that_schedule_checks_would_refuse() {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/samples/hall.csv");
     let error = |length| {
         inputs::read_hall(
-            &format!("{}={file}", "관".repeat(length)),
+            &format!("{}={file}", "관".repeat(length)).parse().unwrap(),
             &Default::default(),
             &mut Default::default(),
         )

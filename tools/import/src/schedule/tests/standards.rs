@@ -34,7 +34,7 @@ pub(super) fn recorded(requests: &[PlannedRequest]) -> Vec<Value> {
     facts.flatten().map(|fact| fact["prices"].clone()).collect()
 }
 
-fn check_changes(opening: &Value, changes: ProgrammeChanges) -> ProgrammeCheck {
+pub(super) fn check_changes(opening: &Value, changes: ProgrammeChanges) -> ProgrammeCheck {
     ProgrammeCheck::new(&serde_json::from_value(opening.clone()).unwrap(), changes, now()).unwrap()
 }
 
@@ -63,20 +63,36 @@ fn an_unused_standard_gets_a_warning_with_both_amounts_unless_a_table_is_given()
 }
 
 #[test]
+fn a_last_week_of_bands_or_of_one_gala_is_no_reason_to_doubt_the_standard() {
+    let warnings = |bases: &[Value]| {
+        let mut opening = stated(PLAN_PRICE, &[(9, 15_000), (10, 15_000)][..bases.len()]);
+        for (at, basis) in bases.iter().enumerate() {
+            opening["showings"][at]["price_basis"] = basis.clone();
+        }
+        import_with_band("", &opening).1
+    };
+    assert_eq!(warnings(&[json!("own")]), []);
+    assert_eq!(warnings(&[json!("own"), json!({"band": "Weekend"})]), []);
+    assert_eq!(warnings(&[json!("own"), json!("own")]), [UncertainPrices]);
+}
+
+#[test]
 fn a_table_with_other_standard_prices_is_recorded_only_for_the_halls_in_the_file() {
     let records = |mut opening: Value, price, options| {
         opening["halls"][0]["bands"][""] = won(price);
         opening["halls"][1]["bands"][""] = won(price);
+        opening["halls"][1]["price_group"] = json!({"hall": "2관"});
         recorded(&answered("B,1,2027-03-20,19:00", options, &opening).requests)
     };
     let opening = || stated(15_000, &[(1, 15_000)]);
+    let new_standard = || json!({"new_standard": true});
 
-    assert_eq!(records(opening(), 16_000, json!({})), [won(16_000)]);
-    assert_eq!(records(opening(), PLAN_PRICE, json!({})), [json!(Prices::default())]);
+    assert_eq!(records(opening(), 16_000, new_standard()), [won(16_000)]);
+    assert_eq!(records(opening(), PLAN_PRICE, new_standard()), [json!(Prices::default())]);
     assert!(records(opening(), 15_000, json!({})).is_empty());
     assert!(records(opening(), 16_000, json!({"one_off_prices": true})).is_empty());
     assert!(
-        records(priced(&[]), 16_000, json!({})).is_empty(),
+        records(priced(&[]), 16_000, new_standard()).is_empty(),
         "a hall without `stated` must keep its standard"
     );
 }
@@ -102,7 +118,7 @@ fn a_standard_for_later_applies_from_its_day_and_outlasts_a_change_from_now_on()
     let changes =
         ProgrammeChanges { price_changes: serde_json::from_value(change).unwrap(), ..Default::default() };
     let repriced = sent(&check_changes(&opening, changes).requests);
-    assert_eq!(repriced, [json!({"showing": "day-8", "prices": won(15_000)})]);
+    assert_eq!(repriced, [json!({"showing": "day-8", "prices": won(15_000), "price_basis": "standard"})]);
 }
 
 #[test]
@@ -145,9 +161,11 @@ fn a_replacement_film_with_an_empty_band_gets_the_standard_and_without_the_colum
     let mut opening = stated(15_000, &[(19, 15_000), (20, 33_000)]);
     opening["showings"][1]["prices"]["seat_prices"] = json!({"A1": {"amount": 50_000, "currency": "KRW"}});
 
-    let with_column = check("Film,Hall,Date,Start,Band\nCartoon,1,2027-03-20,19:00,", &opening);
+    let overwrite = json!({"staff_changes": "overwrite"});
+    let file = "Film,Hall,Date,Start,Band\nCartoon,1,2027-03-20,19:00,";
+    let with_column = check_bytes(file.as_bytes(), &overwrite, &opening);
     assert_eq!(sent(&with_column.requests)[0]["prices"], won(15_000));
-    assert!(answered("Cartoon,1,2027-03-20,19:00", json!({}), &opening).showings[0].keeps_own_prices);
+    assert!(answered("Cartoon,1,2027-03-20,19:00", overwrite, &opening).showings[0].keeps_own_prices);
 }
 
 #[test]

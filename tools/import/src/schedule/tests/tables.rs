@@ -1,12 +1,10 @@
-//! Tests of what a price table does to a hall's standard prices, with a stated purpose and without one.
+//! Tests of what a price table does to a hall's standard prices, and when usher asks instead.
 
 use super::corrections::answered;
 use super::season::{PLAN_PRICE, kinds};
 use super::standards::{recorded, stated};
 use super::*;
-use crate::schedule::warnings::WarningKind::{
-    MistypedBand, NewStandard, OneOffPrices, OutdatedTable, SharedBand,
-};
+use crate::schedule::warnings::WarningKind::{MistypedBand, MixedStandards, OutdatedTable};
 
 /// An opening whose first hall plays at its standard prices on `days` of March, and has a table with `price`.
 fn with_table(days: &[u8], price: u64) -> Value {
@@ -21,38 +19,31 @@ fn import(days: &[u8], options: Value, opening: &Value) -> ScheduleCheck {
 }
 
 #[test]
-fn without_a_purpose_a_table_becomes_the_standard_only_with_the_halls_programme() {
-    let week = [1, 2, 3, 4, 5, 6, 7];
-    for (others, listed, price, outcome) in [
-        (&week[..], &[8, 9, 10, 11][..], 15_000, NewStandard),
-        (&week, &[5, 6, 7, 8], 15_000, NewStandard),
-        (&week, &[4, 5, 6, 7], 15_000, OneOffPrices),
-        (&week, &[8, 9, 10], 15_000, OneOffPrices),
-        (&week, &[8, 15, 22, 29], 15_000, OneOffPrices),
-        (&week, &[8, 9, 10, 11], 0, OneOffPrices),
-        (&[1, 2, 30], &[8, 9, 10, 11], 15_000, OneOffPrices),
-        (&[6, 7], &[13, 14], 15_000, NewStandard),
-        (&[6, 7], &[13], 15_000, OneOffPrices),
-        (&[], &[13], 15_000, NewStandard),
-    ] {
-        let check = import(listed, json!({}), &with_table(others, price));
-        let records = Vec::from_iter((outcome == NewStandard).then(|| won(price)));
-        assert_eq!(
-            (kinds(&check.notes), recorded(&check.requests), kinds(&check.warnings)),
-            (vec![outcome], records, vec![]),
-            "{listed:?} at {price} beside {others:?}"
-        );
+fn a_table_with_other_standard_prices_and_no_purpose_is_a_question_with_both_amounts() {
+    for listed in [&[8][..], &[8, 9, 10, 11, 12, 13, 14]] {
+        let check = import(listed, json!({}), &with_table(&[1, 2, 3], 15_000));
+        assert_eq!(outcome(&check), ["0 WhichPurpose"]);
+        assert_eq!(*check.faults[0].values, ["1관", "Standard 14000 KRW -> 15000 KRW"]);
+        assert_eq!(offered(&check), ["--new-standard true", "--one-off-prices true", "--bands-only true"]);
+        assert!(check.requests.is_empty() && check.table_differences.len() == 1);
     }
+    assert_eq!(changes(&import(&[8], json!({}), &with_table(&[1], PLAN_PRICE))), ["New"]);
 }
 
 #[test]
-fn showings_that_are_cancelled_removed_or_specially_priced_do_not_count_against_a_programme() {
-    let mut opening = stated(PLAN_PRICE, &[(8, PLAN_PRICE), (20, PLAN_PRICE), (21, 40_000)]);
-    opening["halls"][0]["bands"][""] = won(15_000);
-    opening["showings"][1]["cancelled"] = true.into();
+fn a_table_is_compared_with_the_standard_of_the_files_days() {
+    let with_rise = |price| {
+        let mut opening = with_table(&[], price);
+        opening["halls"][0]["stated"]["standard"]["later"] =
+            json!([{"from": "2027-03-10", "prices": won(15_000)}]);
+        opening
+    };
+    let asks = |days: &[u8], price| !import(days, json!({}), &with_rise(price)).faults.is_empty();
+    assert_eq!([asks(&[9, 10], PLAN_PRICE), asks(&[9, 10], 15_000), asks(&[9], 15_000)], [false; 3]);
+    assert!(asks(&[10], PLAN_PRICE), "the table is out of date on all of the file's days");
 
-    assert_eq!(kinds(&import(&[8], json!({}), &opening).notes), [OneOffPrices]);
-    assert_eq!(kinds(&import(&[8], json!({"remove_omitted": true}), &opening).notes), [NewStandard]);
+    let replaced = import(&[11], json!({"new_standard": true}), &with_rise(16_000));
+    assert_eq!(replaced.requests[1].body["standard_prices"][0]["from"], "2027-03-10");
 }
 
 #[test]
@@ -65,7 +56,6 @@ fn a_stated_purpose_decides_prices_and_standard_and_the_difference_is_listed_wha
         let check = import(&[2], json!({purpose: true}), &with_table(&[1, 2, 3], 15_000));
         assert_eq!(sent(&check.requests)[0]["prices"], prices, "{purpose}");
         assert_eq!((recorded(&check.requests), kinds(&check.warnings)), (records, warnings), "{purpose}");
-        assert_eq!(kinds(&check.notes), [], "{purpose}");
 
         let difference = json!({"plan": "plan-1", "before": won(PLAN_PRICE), "after": won(15_000)});
         assert_eq!(json!(check.table_differences), json!([difference]), "{purpose}");
@@ -82,24 +72,59 @@ fn a_hall_without_prices_takes_the_table_without_a_question() {
         let check = import(&[2], options, &opening);
         assert_eq!(sent(&check.requests)[0]["prices"], won(15_000));
         assert_eq!(recorded(&check.requests), [won(15_000)]);
-        assert!(check.table_differences.is_empty() && check.notes.is_empty() && check.warnings.is_empty());
+        assert!(check.table_differences.is_empty() && check.warnings.is_empty());
     }
 }
 
-#[test]
-fn a_band_may_be_shared_by_halls_whose_common_categories_cost_the_same() {
-    let warnings = |category: &str, price: u64| {
-        let mut opening = with_table(&[], PLAN_PRICE);
-        opening["halls"][0]["bands"]["Morning"] = won(9_000);
-        let second = &mut opening["halls"][1];
-        second["categories"] = json!(["Standard", "Prime"]);
-        second["prices"]["category_prices"][category] = json!({"amount": price, "currency": "KRW"});
+/// Both halls have read one table, and the second also has `category` at `price`.
+fn two_halls(table: u64, category: &str, price: u64) -> Value {
+    let mut opening = with_table(&[], table);
+    opening["halls"][0]["bands"]["Morning"] = won(9_000);
+    let second = &mut opening["halls"][1];
+    second["categories"] = json!(["Standard", "Prime"]);
+    second["prices"]["category_prices"][category] = json!({"amount": price, "currency": "KRW"});
+    second["bands"][""] = won(table);
+    opening
+}
 
-        let file = "Film,Hall,Date,Start,Band\nA,1,2027-03-02,09:00,Morning\nA,2,2027-03-02,09:00,Morning";
-        kinds(&check_bytes(file.as_bytes(), &json!({"bands_only": true}), &opening).warnings)
+#[test]
+fn a_band_applies_only_to_halls_that_have_the_standard_of_its_table() {
+    let import = |rows: &str, opening| {
+        let file = format!("Film,Hall,Date,Start,Band\n{rows}");
+        check_bytes(file.as_bytes(), &json!({"bands_only": true}), &opening)
     };
-    assert_eq!(warnings("Prime", 20_000), []);
-    assert_eq!(warnings("Standard", 20_000), [SharedBand]);
+    let both = "A,1,2027-03-02,09:00,Morning\nA,2,2027-03-02,09:00,Morning";
+    let premium = || two_halls(PLAN_PRICE, "Standard", 20_000);
+
+    assert_eq!(changes(&import(both, two_halls(PLAN_PRICE, "Prime", 20_000))), ["New"; 2]);
+    assert_eq!(outcome(&import(both, premium())), ["3 BandForOtherStandard"]);
+    assert_eq!(outcome(&import("A,2,2027-03-02,09:00,Morning", premium())), ["2 BandForOtherStandard"]);
+
+    let unbanded = import("A,2,2027-03-02,09:00,", premium());
+    assert!(unbanded.warnings.is_empty() && sent(&unbanded.requests)[0]["prices"].is_null());
+}
+
+#[test]
+fn a_new_standard_does_not_give_a_premium_hall_the_ordinary_halls_prices_unless_the_table_names_it() {
+    let warnings =
+        |rows, opening: &Value| kinds(&answered(rows, json!({"new_standard": true}), opening).warnings);
+    let both = "A,1,2027-03-02,14:00\nA,2,2027-03-02,14:00";
+    let only_premium = "A,2,2027-03-02,14:00";
+
+    let mut premium = two_halls(15_000, "Standard", 20_000);
+    assert_eq!(warnings(both, &premium), [MixedStandards]);
+    assert_eq!(warnings(only_premium, &two_halls(PLAN_PRICE, "Standard", 20_000)), [MixedStandards]);
+    assert_eq!(warnings(only_premium, &two_halls(22_000, "Standard", 20_000)), []);
+    assert_eq!(warnings(both, &two_halls(15_000, "Prime", 20_000)), []);
+
+    premium["halls"][1]["price_group"] = json!({"hall": "2관"});
+    assert_eq!(warnings(both, &premium), []);
+
+    let mut raised_first = stated(15_000, &[]);
+    for hall in 0..2 {
+        raised_first["halls"][hall]["bands"][""] = won(15_000);
+    }
+    assert_eq!(warnings(both, &raised_first), [], "the first hall had the second's prices before");
 }
 
 #[test]
