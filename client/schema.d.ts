@@ -3082,7 +3082,7 @@ export interface components {
             /** @description The sheets, columns or units to choose from. */
             candidates?: components["schemas"]["MappingCandidate"][];
             /** @description The cause of an error, for clients that write their own messages. */
-            cause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "unknown-film-code" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "overlap-with-other-opening" | "unknown-showing" | "sold-showing" | (string & {});
+            cause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-rows-for-hall" | "no-standard-rows" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "unknown-film-code" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "incomplete-table" | "which-purpose" | "band-for-other-standard" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "overlap-with-other-opening" | "unknown-showing" | "sold-showing" | "staff-changed" | (string & {});
             /**
              * @description The file that contains the error.
              *
@@ -3106,7 +3106,7 @@ export interface components {
             values?: string[];
         };
         /** @description The cause of an error, for clients that write their own messages. */
-        FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "unknown-film-code" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "overlap-with-other-opening" | "unknown-showing" | "sold-showing" | (string & {});
+        FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-rows-for-hall" | "no-standard-rows" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "unknown-film-code" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "incomplete-table" | "which-purpose" | "band-for-other-standard" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "overlap-with-other-opening" | "unknown-showing" | "sold-showing" | "staff-changed" | (string & {});
         /** @description The kind of error in a plan file or price table. */
         FileFaultKind: "plan" | "encoding" | "table" | "name" | "twice" | "amount" | "currency" | "ambiguous" | "column" | "unit" | "sheet" | "schedule" | (string & {});
         /** @description A film in all its formats, or an event whose showings are named after their halls. */
@@ -4294,7 +4294,7 @@ export interface components {
         /** @description A possible sheet, column or unit. To choose it, repeat the request with `value` in `field`. */
         MappingCandidate: {
             /** @description A request field that selects a sheet, column or unit. */
-            field: "name_column" | "price_columns" | "type_column" | "default_type" | "band_columns" | "standard_band" | "ignore_columns" | "plan_marks" | "unit" | "prices_sheet" | "plan_sheet" | "plan_columns" | "schedule_sheet" | "schedule_columns" | "date_order" | "year" | "night_times" | "repeated_times" | "empty_cells" | "keep_showings" | "change_showings" | "remove_omitted" | "shop_sets_prices" | "skip_notes" | "only_hall" | "only_date" | (string & {});
+            field: "name_column" | "price_columns" | "type_column" | "default_type" | "band_columns" | "standard_band" | "ignore_columns" | "plan_marks" | "unit" | "prices_sheet" | "plan_sheet" | "plan_columns" | "schedule_sheet" | "schedule_columns" | "date_order" | "year" | "night_times" | "repeated_times" | "empty_cells" | "keep_showings" | "change_showings" | "remove_omitted" | "shop_sets_prices" | "skip_notes" | "only_hall" | "only_date" | "new_standard" | "one_off_prices" | "bands_only" | (string & {});
             /** @description A description of the candidate: the column's heading or first cell, or the unit's meaning. */
             label: string;
             /**
@@ -4304,7 +4304,7 @@ export interface components {
             value: string;
         };
         /** @description A request field that selects a sheet, column or unit. */
-        MappingField: "name_column" | "price_columns" | "type_column" | "default_type" | "band_columns" | "standard_band" | "ignore_columns" | "plan_marks" | "unit" | "prices_sheet" | "plan_sheet" | "plan_columns" | "schedule_sheet" | "schedule_columns" | "date_order" | "year" | "night_times" | "repeated_times" | "empty_cells" | "keep_showings" | "change_showings" | "remove_omitted" | "shop_sets_prices" | "skip_notes" | "only_hall" | "only_date" | (string & {});
+        MappingField: "name_column" | "price_columns" | "type_column" | "default_type" | "band_columns" | "standard_band" | "ignore_columns" | "plan_marks" | "unit" | "prices_sheet" | "plan_sheet" | "plan_columns" | "schedule_sheet" | "schedule_columns" | "date_order" | "year" | "night_times" | "repeated_times" | "empty_cells" | "keep_showings" | "change_showings" | "remove_omitted" | "shop_sets_prices" | "skip_notes" | "only_hall" | "only_date" | "new_standard" | "one_off_prices" | "bands_only" | (string & {});
         /** @description The member whose tickets to list. */
         MemberBody: {
             /**
@@ -4894,6 +4894,10 @@ export interface components {
              * @example cp949
              */
             encoding?: string | null;
+            /** @description The hall's names, for a `Hall` column, in the order of precedence. Defaults to the plan's name. */
+            for_hall?: string[] | null;
+            /** @description The names of the hall's venue, to choose the rows of a price table with a `Venue` column. */
+            for_venue?: string[] | null;
             /** @description The name to give the hall, if the plan is a CSV or xlsx table. */
             hall_name?: string | null;
             /**
@@ -4962,6 +4966,9 @@ export interface components {
             /** @description The plan, ready to add to an opening. Null if it has errors. Excludes the price table if that has errors. */
             plan: Record<string, unknown> | null;
             plan_encoding?: components["schemas"]["LegacyEncoding"] | null;
+            price_group?: components["schemas"]["PriceGroup"] | null;
+            /** @description The venues and halls that have rows in the price table, if it has `Venue` or `Hall` columns. */
+            price_groups?: components["schemas"]["PriceGroup"][];
             /** @description The successfully parsed lines of the price table. */
             prices: components["schemas"]["PriceLine"][];
             prices_encoding?: components["schemas"]["LegacyEncoding"] | null;
@@ -5310,6 +5317,12 @@ export interface components {
         PriceBasis: "standard" | "own" | {
             /** @description They are those of the price band with this name. */
             band: string;
+        };
+        /** @description The rows of a price table that name one venue and hall. The general rows name neither. */
+        PriceGroup: {
+            /** @example IMAX */
+            hall?: string | null;
+            venue?: string | null;
         };
         /** @description A parsed price. A line of the table has one for each ticket type. */
         PriceLine: ({
@@ -5669,8 +5682,6 @@ export interface components {
         ProgrammeCheckDocument: {
             /** @description The halls' standard prices before the changes. */
             halls: components["schemas"]["ProgrammeHallPrices"][];
-            /** @description What staff should know, although it is probably intended. */
-            notes?: components["schemas"]["ScheduleWarning"][];
             /** @description The first overlap of each new showing, or in a draft of any. The opening refuses a change that has one. */
             overlaps?: components["schemas"]["ProgrammeOverlap"][];
             /** @description The requests that make the changes in a published opening. */
@@ -5685,7 +5696,7 @@ export interface components {
             is_certain: boolean;
             /** @description False if the hall mostly uses another plan now, or has neither showings nor `stated`. */
             is_current: boolean;
-            /** @description The `remembered_bands` from before the last change of the standard prices. */
+            /** @description The `remembered_bands` from before the last stated change of the standard prices. */
             outdated_bands: string[];
             /** @example hall-1 */
             plan: string;
@@ -5728,10 +5739,21 @@ export interface components {
         };
         /** @description New prices for a hall of a published opening. */
         ProgrammePriceChange: {
-            /** @description True makes them the hall's standard, and also gives them to its upcoming showings without prices of their own. */
+            /** @description With `from_now_on`, new prices for the upcoming showings that have these bands. */
+            bands?: {
+                [key: string]: components["schemas"]["Prices"];
+            };
+            /**
+             * Format: date
+             * @description With `from_now_on`, the first business day. Defaults to today.
+             * @example 2036-03-10
+             */
+            from?: string | null;
+            /** @description True makes them the hall's standard, and also gives them to its upcoming showings that have the standard. */
             from_now_on?: boolean;
             /** @example hall-1 */
             plan: string;
+            price_basis?: components["schemas"]["PriceBasis"] | null;
             /** @description What they omit costs what the plan says. */
             prices: components["schemas"]["Prices"];
             /** @description True also removes the showings' own prices of single seats. */
@@ -6483,9 +6505,10 @@ export interface components {
         };
         /**
          * @description The effect of importing a row. The row is skipped if it would change a showing that is kept for its buyers (`sold`),
-         *     if its showing is `cancelled`, if its start is in the `past`, or if `keep_showings` names its showing (`skipped`).
+         *     if it would undo what staff have changed (`edited`), if its showing is `cancelled`, if its start is in the `past`, or
+         *     if `keep_showings` names its showing (`skipped`).
          */
-        ScheduleChange: "new" | "changed" | "unchanged" | "sold" | "cancelled" | "past" | "skipped" | (string & {});
+        ScheduleChange: "new" | "changed" | "unchanged" | "sold" | "edited" | "cancelled" | "past" | "skipped" | (string & {});
         /**
          * @description A schedule file, and the opening to compare it with.
          * @example {
@@ -6531,8 +6554,6 @@ export interface components {
             new_halls: components["schemas"]["ScheduleNewHall"][];
             /** @description The opening's showings that the file does not list, on the days that it covers in each hall. They are kept. */
             not_in_file: components["schemas"]["ScheduledShowing"][];
-            /** @description What staff should know, although it is probably intended. Unlike a warning, a note should not stop an import. */
-            notes?: components["schemas"]["ScheduleWarning"][];
             /** @description The omitted showings that this import removes. Empty unless `remove_omitted` is set. */
             removed: components["schemas"]["ScheduledShowing"][];
             /** @description The requests that import the file into a published opening. Empty if there are `faults`. */
@@ -6544,7 +6565,7 @@ export interface components {
             standard_changes?: components["schemas"]["ScheduleStandardChange"][];
             /**
              * @description The file's halls whose standard prices (`before`) are not the price table's (`after`), whatever the options say.
-             *     If there are any, state the table's purpose with `new_standard`, `one_off_prices` or `bands_only`.
+             *     If there are any, the table needs a purpose: `new_standard`, `one_off_prices` or `bands_only`.
              */
             table_differences?: components["schemas"]["ScheduleStandardChange"][];
             /** @description What is allowed, but probably not intended. */
@@ -6552,7 +6573,10 @@ export interface components {
         };
         /** @description A hall that a schedule can name. */
         ScheduleHall: {
-            /** @description The prices of each band, which override the plan's. The empty name stands for the standard prices. */
+            /**
+             * @description The prices of each band, which override the plan's. The empty name stands for the standard prices. With
+             *     `one_off_prices`, what they omit is not sold.
+             */
             bands?: {
                 [key: string]: components["schemas"]["Prices"];
             };
@@ -6572,6 +6596,8 @@ export interface components {
              * @example hall-1
              */
             plan: string;
+            /** @description The rows of the price table that `bands` come from, as `POST /v1/plan-checks` names them. */
+            price_group?: components["schemas"]["PriceGroup"];
             /** @description The plan's prices. */
             prices?: components["schemas"]["Prices"];
             region?: string | null;
@@ -6581,6 +6607,10 @@ export interface components {
              */
             remembered_bands?: string[];
             remembered_standard?: components["schemas"]["Prices"] | null;
+            /** @description The category of each seat that has a price of its own in the plan. One-off prices replace that price. */
+            seat_categories?: {
+                [key: string]: string;
+            };
             stated?: components["schemas"]["HallDocument"] | null;
             /** @description The hall's own time zone. In a draft, it overrides the `time_zone` of the options. */
             time_zone?: string | null;
@@ -6605,11 +6635,12 @@ export interface components {
         ScheduleLine: {
             /**
              * @description The effect of importing a row. The row is skipped if it would change a showing that is kept for its buyers (`sold`),
-             *     if its showing is `cancelled`, if its start is in the `past`, or if `keep_showings` names its showing (`skipped`).
+             *     if it would undo what staff have changed (`edited`), if its showing is `cancelled`, if its start is in the `past`, or
+             *     if `keep_showings` names its showing (`skipped`).
              *
-             *     Known values: `new`, `changed`, `unchanged`, `sold`, `cancelled`, `past`, `skipped`.
+             *     Known values: `new`, `changed`, `unchanged`, `sold`, `edited`, `cancelled`, `past`, `skipped`.
              */
-            change: "new" | "changed" | "unchanged" | "sold" | "cancelled" | "past" | "skipped" | (string & {});
+            change: "new" | "changed" | "unchanged" | "sold" | "edited" | "cancelled" | "past" | "skipped" | (string & {});
             /**
              * @description The fields of `showing` that change.
              * @example [
@@ -6635,7 +6666,7 @@ export interface components {
         ScheduleOptions: {
             /** @description Take only the bands from the price table. Rows without a band get their hall's standard prices, which stay. */
             bands_only?: boolean;
-            /** @description Ids of showings to change as the file says, although they have bookings or are cancelled. */
+            /** @description Ids of showings to change as the file says, although they have bookings, or staff have changed or cancelled them. */
             change_showings?: string[];
             /**
              * @description Order of the numbers in dates such as 03/04/2027.
@@ -6649,7 +6680,7 @@ export interface components {
              *     Known values: `repeat`, `repeat-with-band`.
              */
             empty_cells?: "repeat" | "repeat-with-band" | (string & {}) | null;
-            /** @description Ids of showings to leave as they are, whatever the file says. They take precedence over `sold_showings`. */
+            /** @description Ids of showings to leave as they are, whatever the file says. They take precedence over the answers for all. */
             keep_showings?: string[];
             /** @description Make the price table's standard prices those of the file's halls from now on. */
             new_standard?: boolean;
@@ -6659,7 +6690,10 @@ export interface components {
              *     Known values: `same-day`, `next-day`.
              */
             night_times?: "same-day" | "next-day" | (string & {}) | null;
-            /** @description Apply the price table only to the file's showings, and leave the halls' standard prices as they are. */
+            /**
+             * @description Apply the price table only to the file's showings, which then sell nothing that it omits. The halls' standard
+             *     prices stay as they are.
+             */
             one_off_prices?: boolean;
             /** @description The date of all showings, for a file without dates. */
             only_date?: string | null;
@@ -6691,6 +6725,13 @@ export interface components {
              *     Known values: `keep`, `change`.
              */
             sold_showings?: "keep" | "change" | (string & {}) | null;
+            /**
+             * @description Whether changed rows replace what staff have changed, in all showings that have no answer of their own.
+             *     `overwrite` also restores the showings whose rows have not changed.
+             *
+             *     Known values: `keep`, `overwrite`.
+             */
+            staff_changes?: "keep" | "overwrite" | (string & {}) | null;
             /** @description IANA time zone of the file's times, such as Asia/Seoul. Defaults to that of each hall's showings. */
             time_zone?: string | null;
             /**
@@ -6735,16 +6776,10 @@ export interface components {
          *     new standard.
          */
         SchedulePriceDoubt: {
-            /**
-             * @description The most common amounts of that week.
-             * @example Prime 15.00 EUR
-             */
-            other: string;
-            /**
-             * @description The amounts that apply.
-             * @example Prime 16.00 EUR
-             */
-            standard: string;
+            /** @description The most common prices of that week. */
+            other: components["schemas"]["Prices"];
+            /** @description The prices that apply. */
+            standard: components["schemas"]["Prices"];
         };
         /** @description The opening that a schedule is compared with. */
         ScheduleProgramme: {
@@ -6803,10 +6838,15 @@ export interface components {
         };
         /** @description A request's HTTP method. */
         ScheduleRequestMethod: "PUT" | "PATCH" | (string & {});
-        /** @description A hall's old and new standard prices. */
+        /** @description Two complete price lists of a hall, such as its old and its new standard prices. */
         ScheduleStandardChange: {
             after: components["schemas"]["Prices"];
             before: components["schemas"]["Prices"];
+            /**
+             * Format: date
+             * @description The first business day, if it is later than today.
+             */
+            from?: string | null;
             /** @example hall-1 */
             plan: string;
             venue?: string | null;
@@ -6847,23 +6887,24 @@ export interface components {
             /** @description IANA time zone for showings that have none. Defaults to UTC. */
             time_zone?: string | null;
         };
-        /** @description A warning or a note about some showings. */
+        /** @description A warning about some showings. */
         ScheduleWarning: {
-            /**
-             * @description For `new-standard`, `one-off-prices` and `outdated-table`, the standard prices and then the table's. For
-             *     `shared-band`, the halls' standard prices. For `mistyped-band`, the prices that apply and then the similar band's.
-             * @example Prime 15.00 EUR -> 16.00 EUR
-             */
-            amounts?: string | null;
-            /** @description For `outdated-band`, `shared-band` and `mistyped-band`, the band's name. */
+            /** @description For `outdated-band` and `mistyped-band`, the band's name. */
             band?: string | null;
-            doubt?: components["schemas"]["SchedulePriceDoubt"] | null;
             /**
-             * @description What a warning or a note is about. For a value that you do not know, show its `message`.
-             *
-             *     Known values: `after-sale-end`, `uncertain-prices`, `outdated-band`, `lower-prices`, `omitted-day`, `new-standard`, `one-off-prices`, `outdated-table`, `shared-band`, `mistyped-band`.
+             * @description For `mixed-standards` and `outdated-table`, each hall's standard prices and then the table's. For
+             *     `mistyped-band`, the prices that apply and then those with the similar band's rows.
              */
-            kind: "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "new-standard" | "one-off-prices" | "outdated-table" | "shared-band" | "mistyped-band" | (string & {});
+            differences?: components["schemas"]["ScheduleStandardChange"][];
+            doubt?: components["schemas"]["SchedulePriceDoubt"] | null;
+            /** @description True if a price may be wrong. Send the `requests` only if your user confirms the prices. */
+            is_about_prices: boolean;
+            /**
+             * @description What a warning is about. For a value that you do not know, show its `message`.
+             *
+             *     Known values: `after-sale-end`, `uncertain-prices`, `mistyped-band`, `mixed-standards`, `outdated-table`, `outdated-band`, `lower-prices`, `omitted-day`.
+             */
+            kind: "after-sale-end" | "uncertain-prices" | "mistyped-band" | "mixed-standards" | "outdated-table" | "outdated-band" | "lower-prices" | "omitted-day" | (string & {});
             /** @description The cause and the first showings, in English. */
             message: string;
             /** @description The ids of the showings, by start. */
@@ -6871,8 +6912,8 @@ export interface components {
             /** @description For `mistyped-band`, the unused band with nearly the same name. */
             similar_band?: string | null;
         };
-        /** @description What a warning or a note is about. For a value that you do not know, show its `message`. */
-        ScheduleWarningKind: "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "new-standard" | "one-off-prices" | "outdated-table" | "shared-band" | "mistyped-band" | (string & {});
+        /** @description What a warning is about. For a value that you do not know, show its `message`. */
+        ScheduleWarningKind: "after-sale-end" | "uncertain-prices" | "mistyped-band" | "mixed-standards" | "outdated-table" | "outdated-band" | "lower-prices" | "omitted-day" | (string & {});
         /** @description A showing, before or after an import. */
         ScheduledShowing: {
             age_rating?: string | null;
@@ -7978,6 +8019,8 @@ export interface components {
              */
             rule: "limited" | "exempt" | "blocked";
         };
+        /** @description What to do with a row that would undo what staff have changed in its showing. */
+        StaffChanges: "keep" | "overwrite" | (string & {});
         /** @description A seat of a showing, as staff see it. */
         StaffSeatDocument: {
             /** @example 3.1042 */

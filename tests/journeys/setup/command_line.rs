@@ -62,6 +62,7 @@ const EXIT_CASES: &[ExitCase] = &[
     ("verify-draw", "--draw absent.json --cohort absent.bin", None, 2, "absent.json"),
     ("plan check", "absent.csv", None, 1, "absent.csv"),
     ("schedule import", "absent.csv --draft absent.json", Some(1), 1, "absent.json"),
+    ("schedule publish", "absent.csv --url nowhere --name w1", Some(1), 1, "operator"),
     ("schedule reprice", "--url nowhere --opening a --all-halls --prices absent.csv", Some(1), 1, "operator"),
     ("schedule template", "tables --draft absent.json", Some(1), 1, "absent.json"),
     ("log copy", "--from data --to backup.usher", Some(1), 1, NO_LOG),

@@ -33,7 +33,7 @@ fn import_draft(binary: &str) -> Value {
         write("prices.csv", &format!("Category,Price (KRW)\nStandard,{price}\n"));
         let mut import = isolated_command(binary);
         import.args(["schedule", "import", "day.csv", "--draft", "draft.json", "--prices", "prices.csv"]);
-        import.args(["--hall", "Main=hall.csv", "--time-zone", "Asia/Seoul", "--apply"]);
+        import.args(["--hall", "Main=hall.csv", "--time-zone", "Asia/Seoul", "--new-standard", "--apply"]);
         let output = import.current_dir(&dir).output().unwrap();
         assert!(output.status.success(), "{output:?}");
     }

@@ -44,7 +44,8 @@ async fn the_new_names_mean_the_same_hall_in_every_command() {
     assert_eq!(chain.price("concert", evening(7)).await, 14_000);
 
     chain.write("prices.csv", &table(15_000));
-    let rise = "usher schedule reprice --url $URL --opening jeju-w1 --hall 'Jeju Harbour/Dolby' --prices prices.csv --apply";
+    let rise = "usher schedule reprice --url $URL --opening jeju-w1 --hall 'Jeju Harbour/Dolby' \
+                --prices prices.csv --leave-opening '*' --apply";
     chain.run("jeju-w1", rise).unwrap();
     assert_eq!(chain.price("jeju-w1", film(8)).await, 15_000);
 }
