@@ -34,6 +34,8 @@ import { messages as widgetMessages } from "../widgets/messages/widgets.messages
  * @import { Shell } from "../shell/shell.js"
  * @import { VenueShowing } from "../shell/venue-showings.js"
  * @typedef {Record<string, string>} FormValues By control name
+ * @typedef {{keepsLayout?: boolean}} LoadOptions
+ *   A typed title takes effect when the mouse goes down on a button. If that button then moved, the click would be lost
  */
 
 /** The value of the film menu's last option. No showing has an empty title. */
@@ -64,7 +66,7 @@ class AddShowingForm {
     required: true,
     maxlength: 200,
     autocomplete: "off",
-    onchange: () => this.#changeFilm(),
+    onchange: () => this.#changeFilm({ keepsLayout: true }),
   });
   #titleField = field(messages.title, this.#title);
   #day = html("input", { name: "date", type: "date", required: true, min: "2000-01-01", max: "9999-12-31" });
@@ -223,14 +225,16 @@ class AddShowingForm {
     await this.#load();
   }
 
-  #changeFilm() {
+  /** @param {LoadOptions} [options] */
+  #changeFilm(options) {
     this.#prices.reset();
     this.#timetableFilm = undefined;
-    return this.#followFilm();
+    return this.#followFilm(options);
   }
 
-  /** Proposes the opening that sells the film around that day, or for another film the venue's nearest showing. */
-  #followFilm() {
+  /** Proposes the opening that sells the film around that day, or for another film the venue's nearest showing.
+   * @param {LoadOptions} [options] */
+  #followFilm(options) {
     const offered = [...this.#opening.options].map(({ value }) => value);
     const onSale = this.#candidates.filter(({ opening }) => offered.includes(opening));
     const ofFilm = (this.#chosenFilm?.showings ?? []).filter(({ opening }) => offered.includes(opening));
@@ -239,7 +243,7 @@ class AddShowingForm {
     const proposed = this.#nearest(ofFilm) ?? (isChosen ? this.#shell : this.#nearest(onSale));
     if (proposed) this.#opening.value = proposed.opening;
     this.#suggestEnd();
-    return this.#load();
+    return this.#load(options);
   }
 
   /** Undefined if no showing of the film has an end. */
@@ -281,15 +285,17 @@ class AddShowingForm {
     return hasSpecialPrices(this.#halls, model.showing, (await hall.opening.plan(plan)).prices);
   }
 
-  /** Reads the chosen hall, and the prices of the film's other showing. */
-  #load() {
+  /** Reads the chosen hall, and the prices of the film's other showing. @param {LoadOptions} [options] */
+  #load({ keepsLayout = false } = {}) {
     const hall = this.#halls.find(({ name }) => name === this.#hall.value);
     this.#title.disabled = this.#film.value !== OTHER_FILM;
     this.#titleField.hidden = this.#title.disabled;
     this.#chosenHall = null;
-    this.#prices.clear();
-    this.#otherSale.replaceChildren();
-    this.#showHall();
+    if (!keepsLayout) {
+      this.#prices.clear();
+      this.#otherSale.replaceChildren();
+      this.#showHall();
+    }
     if (!hall) return (this.#loading = Promise.resolve());
 
     const loading = Promise.all([
@@ -303,10 +309,11 @@ class AddShowingForm {
       this.#timetableFilm = model?.isOnlyFilm ? model.showing : undefined;
       if (!this.#end.value) this.#suggestEnd();
       this.#prices.show(chosen, model, isPriceOpen);
+      this.#otherSale.replaceChildren();
       if (model && isPriceOpen) this.#showOtherSale(chosen, model);
       this.#showHall();
       // The prices and blocked seats may have pushed the buttons out of view.
-      if (matchMedia("(min-width: 48rem)").matches) this.element.scrollIntoView({ block: "nearest" });
+      if (!keepsLayout && matchMedia("(min-width: 48rem)").matches) this.element.scrollIntoView({ block: "nearest" });
     });
     return (this.#loading = loading);
   }

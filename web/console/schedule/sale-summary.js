@@ -40,14 +40,19 @@ function sourceOf({ showing, hall }) {
   }
   if (hall?.isDraft && showing.prices) return sources.later;
   if (!hall || hall.isDraft) return hall?.origin ? messages.standardOf(hall.origin) : sources.draft;
-  if (showing.band === "" && hall.bands?.[""])
+
+  const own = pricesOf(showing, hall);
+  const table = hall.bands?.[""];
+  const hasTablePrices = Object.entries(own.category_prices ?? {}).every(
+    ([category, { amount }]) => amount === table?.category_prices?.[category]?.amount,
+  );
+  if (table && hasTablePrices)
     return allAmounts(hall.inherited ?? {}).length > 0 ? sources.tableAndHall : sources.table;
 
   const { price_basis: basis } = showing;
   if (basis && basis !== "standard") return basis === "own" ? sources.own : messages.namedBand(basis.band);
 
   const { prices = {}, source, former } = hall.stated?.standard ?? { prices: hall.prices, source: "plan", former: [] };
-  const own = pricesOf(showing, hall);
   if (hasSameAmounts(own, prices)) return sources[source];
   if (hall.later?.some((it) => hasSameAmounts(own, it.prices))) return sources.later;
   return former.some((earlier) => hasSameAmounts(own, earlier)) ? sources.former : sources.own;

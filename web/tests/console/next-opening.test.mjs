@@ -211,6 +211,7 @@ test("a rise from now on reaches only the ticked openings, and a draft from befo
   await colleague.check("[name=kind][value=prices]");
   await colleague.fill("[name=amount]", "15000");
   await colleague.check("[name=from-now-on]");
+  await colleague.fill("[name=first-day]", (await colleague.getAttribute("[name=first-day]", "min")) ?? "");
   await colleague.click("[name=change]");
   await waitForText(colleague, "dialog", /₩14,000 → ₩15,000.*2 showings/);
   await colleague.click("dialog [value=yes]");

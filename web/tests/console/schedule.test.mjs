@@ -268,7 +268,7 @@ test("importing into a published opening adds showings and halls, and asks befor
   await pollOpening(service, "live", "/showings", ({ showings }) => JSON.stringify(showings).includes("Typo"));
   await page.click("[name=apply-schedule]");
   await waitForText(page, "#answer", "nothing was saved");
-  await waitForText(page, "ul.fault", "overlaps “Typo”");
+  await waitForText(page, ".booked-showing", "Typo → Paper Moons");
   await service.operate("PATCH", `live/showings/${(await publishedShowings("live", 2))[0].showing}`, {
     title: morning[0],
   });
@@ -298,7 +298,7 @@ test("a browser without stored bands imports them from a table, and a repeated w
   const rows = await publishFriday(await openConsole(first, service, { screen: "new-opening" }), "copied");
   await closeContexts(first);
   const page = await openConsole(context, service, { screen: "programme", opening: "copied" });
-  await chooseSchedule(page, rows);
+  await chooseSchedule(page, [...rows, rows[0].with(2, dateAfter(FRIDAY, 1))]);
   await waitForText(page, "ul.fault", "Morning 요금대에");
   await assertAccessibleEverywhere(page, "schedule-published-ko");
   const table = [
@@ -315,7 +315,7 @@ test("a browser without stored bands imports them from a table, and a repeated w
       table.map((line) => [line]),
     ),
   );
-  await waitForText(page, ".schedule-preview", "변경 없음: 2");
+  await waitForText(page, ".schedule-preview", "추가: 1 · 변경 없음: 2");
   await page.click("[name=discard-schedule]");
 
   await page.click("#copy-schedule summary");
@@ -367,7 +367,7 @@ test("5,000 showings can be imported, edited and published, and a 5,001st is ref
 
   await goToScreen(page, "programme");
   await chooseSchedule(page, rows, headings);
-  await waitForText(page, ".schedule-result", "Changed: 1 · Unchanged: 4,999");
+  await waitForText(page, ".schedule-result", "Changed by staff, kept: 1 · Unchanged: 4,999");
   await chooseSchedule(page, [rows[0].with(3, dateAfter(FRIDAY, 20))], headings);
   await waitForText(page, "ul.fault", "an opening has at most 5000");
   await closeContexts(context);
