@@ -97,6 +97,7 @@ pub(super) async fn run(key: SecretString, args: &PublishArgs) -> Result<String,
         None => Vec::new(),
     };
     let context = ChainContext {
+        venues: listed.iter().map(|it| it.venue.clone()).collect(),
         venue_names: venue_names(&listed),
         films: films.clone(),
         time_zone: at_any_venue.iter().find_map(|opening| opening.time_zone().cloned()),

@@ -31,8 +31,8 @@ pub(crate) struct RepriceArgs {
     /// Make the changes, instead of only listing them.
     #[arg(long)]
     apply: bool,
-    /// Has no effect, because every warning of this command stops it.
-    #[arg(long, hide = true)]
+    /// Stop at a warning, as this command always does.
+    #[arg(long)]
     strict: bool,
     #[command(flatten)]
     options: RepricingOptions,

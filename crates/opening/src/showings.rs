@@ -233,8 +233,12 @@ impl Opening {
         if after != (Showing { cancelled: after.cancelled, sale_ended: after.sale_ended, ..before.clone() }) {
             check_showing("", &after)?;
         }
-        if let Some(plan) = patch.plan.as_ref().filter(|plan| **plan != before.plan) {
-            let after = Showing { plan: plan.clone(), ..after };
+
+        after.plan = patch.plan.clone().unwrap_or(after.plan);
+        if patch.prices.is_none() {
+            self.stated.follow_standard(before, &mut after, self.inventory.halls());
+        }
+        if after.plan != before.plan {
             return self.inventory.change_hall(now, at, after, self.is_unsold(at));
         }
         if after == *before {

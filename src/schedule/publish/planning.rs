@@ -14,7 +14,7 @@ use usher_import::schedule::next_opening::EarlierOpening;
 use usher_import::schedule::opening::{ImportContext, PlannedImport};
 use usher_import::schedule::requests::PlannedRequest;
 use usher_import::schedule::{
-    ImportTarget, KnownFilm, OpeningContent, ReplacedStandard, check_replaced_standards,
+    ImportTarget, KnownFilm, OpeningContent, ReplacedStandard, ScheduleError, check_replaced_standards,
 };
 
 use super::venues::Venue;
@@ -101,6 +101,7 @@ impl Planner<'_> {
         let results: Vec<_> = stream::iter(plans).buffered(MAX_CONCURRENT_REQUESTS).collect().await;
 
         let mut publications = report::all_or_errors(labels.into_iter().zip(results))?;
+        self.schedule.check_priced_venues()?;
         check_replaced_standards(publications.iter().flat_map(|it| &it.replaced_standards))?;
         self.set_sale_period(&mut publications)?;
         Ok(publications)
@@ -136,16 +137,23 @@ impl Planner<'_> {
         let id = target.id.clone();
 
         let PlannedImport { import, summary, warnings, mut notes, requests, replaced_standards } =
-            self.import(target, is_first_week).await?;
-        let totals = format!("{}\n", import.preview.lines().last().unwrap_or_default());
+            self.import(target, is_first_week).await.map_err(|error| match error {
+                CommandError::Schedule(ScheduleError::Invalid(text)) => {
+                    ScheduleError::Invalid(self.with_opening(&id, text)).into()
+                }
+                other => other,
+            })?;
         let (change, preview) = match &status {
-            Some(_) if requests.is_empty() => (Change::None, totals),
             Some(_) => {
                 // This preview has the notes already.
                 notes.clear();
-                (Change::Import(requests), import.preview)
+                (
+                    if requests.is_empty() { Change::None } else { Change::Import(requests) },
+                    self.with_opening(&id, import.preview),
+                )
             }
             None => {
+                let totals = format!("{}\n", import.preview.lines().last().unwrap_or_default());
                 let mut draft =
                     json!({"title": self.title(week), "policy": self.policy(earlier.as_ref()).await?});
                 import.apply_to_draft(&mut draft)?;
@@ -164,14 +172,16 @@ impl Planner<'_> {
         let Target { id, venues, published, answers } = target;
         let own_halls = Vec::from_iter(published.iter().flat_map(|(_, it)| &it.stated));
 
-        // A published week has all its venue's halls. A national opening has only those that it needed so far.
         let mut hall_files = HallFiles::default();
         let mut sources = Vec::new();
         let mut found = Vec::new();
         for Venue { scheduled, earlier, .. } in venues {
-            let needs_halls =
-                published.is_none() || (self.args.national && scheduled.has_halls_besides(&own_halls));
-            let source = earlier.as_ref().filter(|_| needs_halls);
+            let mut source = earlier.clone();
+            if let Some((_, listed)) = source.as_mut().filter(|_| published.is_some()) {
+                listed.halls.retain(|hall| scheduled.lacks(hall, &own_halls));
+            }
+            source.take_if(|(_, listed)| listed.halls.is_empty());
+
             let known = own_halls.iter().copied().chain(source.iter().flat_map(|(_, listed)| &listed.halls));
             let result =
                 self.schedule.find_halls(scheduled, &Vec::from_iter(known), is_first_week, &mut hall_files);
@@ -184,7 +194,7 @@ impl Planner<'_> {
         }
 
         let reads =
-            sources.into_iter().map(|(id, it)| self.api.earlier_opening(id, it.clone(), BlockChoice::Keep));
+            sources.iter().map(|(id, it)| self.api.earlier_opening(id, it.clone(), BlockChoice::Keep));
         let mut earlier: Vec<EarlierOpening> =
             stream::iter(Vec::from_iter(reads)).buffered(MAX_CONCURRENT_REQUESTS).try_collect().await?;
         let mut context = ImportContext {
@@ -215,6 +225,16 @@ impl Planner<'_> {
 
         let others = venues.iter().flat_map(|venue| &venue.openings).filter(|other| other.opening != id);
         Ok(prepared.plan(others.cloned().collect())?)
+    }
+
+    /// Writes the answers that an import offers as this command takes them, because venues can have showings of one id.
+    fn with_opening(&self, opening: &OpeningId, text: String) -> String {
+        if self.args.national {
+            return text;
+        }
+        ["--keep ", "--change "]
+            .iter()
+            .fold(text, |text, flag| text.replace(flag, &format!("{flag}{opening}/")))
     }
 
     fn title(&self, week: Option<&Venue<'_>>) -> String {

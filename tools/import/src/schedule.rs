@@ -16,6 +16,7 @@ mod halls;
 mod headings;
 mod implied;
 mod inputs;
+mod known_bands;
 mod marks;
 mod mistyped_bands;
 mod names;
@@ -59,6 +60,7 @@ use self::draft_facts::InheritedFacts;
 pub use self::films::KnownFilm;
 use self::headings::known_headings;
 pub use self::inputs::ImportFiles;
+use self::known_bands::KnownBand;
 use self::marks::Mark;
 pub use self::opening::{ImportTarget, OpeningContent, ScheduleError};
 pub use self::options::ScheduleOptions;
@@ -100,6 +102,9 @@ pub struct Programme {
     /// True for the CLI's draft, which is not published, but needs all its halls and prices.
     #[serde(skip)]
     is_file: bool,
+    /// True if the file and its price table are also for other openings.
+    #[serde(skip)]
+    is_in_chain: bool,
     /// True if halls and prices can still be added. Unknown halls are then accepted, and bands are returned by name
     /// instead of being resolved to prices.
     #[serde(default)]
@@ -207,6 +212,9 @@ struct Hall {
     /// The opening that the hall is copied from.
     #[serde(skip)]
     origin: Option<String>,
+    /// Its bands in that opening.
+    #[serde(skip)]
+    earlier_bands: Vec<KnownBand>,
     /// True if the plan had no prices, and has got the price table's.
     #[serde(skip)]
     is_priced_by_table: bool,

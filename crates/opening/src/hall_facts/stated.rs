@@ -9,7 +9,7 @@ use usher_events::halls::{
     HallFacts, HallKey, HallPlace, SeatsInService, SeatsOutOfService, ShownNames, StandardPrices,
 };
 use usher_events::ids::{PlanName, SeatId};
-use usher_events::plan::Showing;
+use usher_events::plan::{Money, Showing};
 use usher_events::prices::PriceBasis;
 use usher_events::venues::venue_key;
 
@@ -98,12 +98,34 @@ impl StatedHalls {
         if self.prices.is_empty() || !showing.prices.is_empty() || has_other_basis {
             return;
         }
-        let day = business_day_at(showing.starts_at, showing.time_zone.as_deref());
-        if let Some(standard) = StandardPrices::on(self.prices_for(&showing.plan, &showing.venue, halls), day)
-        {
+        if let Some(standard) = self.standard_of(showing, halls) {
             showing.prices.clone_from(&standard.prices);
             showing.price_basis = Some(PriceBasis::Standard);
         }
+    }
+
+    /// Gives a showing at the standard prices those of its new day or hall. A cancelled one may have missed a rise.
+    pub(crate) fn follow_standard(&self, before: &Showing, after: &mut Showing, halls: &Halls) {
+        if [before, after].iter().any(|it| it.price_basis != Some(PriceBasis::Standard)) {
+            return;
+        }
+        let old = self.standard_of(before, halls);
+        let new = self.standard_of(after, halls);
+        if old == new && !(before.cancelled && !after.cancelled && new.is_some()) {
+            return;
+        }
+
+        let is_own = |(seat, price): &(SeatId, Money)| {
+            before.plan == after.plan && old.and_then(|it| it.prices.seat_prices.get(seat)) != Some(price)
+        };
+        let mut prices = new.map(|it| it.prices.clone()).unwrap_or_default();
+        prices.seat_prices.extend(before.prices.seat_prices.clone().into_iter().filter(is_own));
+        after.prices = prices;
+    }
+
+    fn standard_of(&self, showing: &Showing, halls: &Halls) -> Option<&StandardPrices> {
+        let day = business_day_at(showing.starts_at, showing.time_zone.as_deref());
+        StandardPrices::on(self.prices_for(&showing.plan, &showing.venue, halls), day)
     }
 
     /// The statements that apply to `plan`. A layout with prices of its own, such as for concerts, has its own standard.

@@ -1,6 +1,9 @@
 //! A showing's film details and the basis of its prices.
 
+use std::collections::BTreeMap;
+
 use serde_json::json;
+use usher_events::calendar::business_day_at;
 use usher_events::plan::Showing;
 use usher_events::prices::{PriceBasis, Prices};
 use usher_events::venues::showings_in;
@@ -85,4 +88,36 @@ fn a_new_showing_gets_a_raised_standard_unless_it_states_that_it_has_other_price
     assert_eq!((ordinary.prices, ordinary.price_basis), (priced(15_000), Some(PriceBasis::Standard)));
     let own = outcome(&sale, add(Showing { price_basis: Some(PriceBasis::Own), ..film("b", 4) }));
     assert_eq!((own.prices, own.price_basis), (Prices::default(), Some(PriceBasis::Own)));
+}
+
+#[test]
+fn a_showing_at_the_standard_gets_that_of_its_new_day_or_hall_and_one_with_its_own_prices_does_not() {
+    let rise_day = business_day_at(film("any", 48).starts_at, None).to_string();
+    for (basis, on_rise_day) in [(PriceBasis::Standard, priced(15_000)), (PriceBasis::Own, Prices::default())]
+    {
+        let mut sale = sale_of(Showing { price_basis: Some(basis), ..film("a", 0) });
+        sale.staff(state(
+            json!({"standard_prices": [{"plan": "hall", "prices": priced(15_000), "from": rise_day}]}),
+        ));
+        assert_eq!(outcome(&sale, change("a", to_hour(2))).prices, Prices::default());
+
+        assert_eq!(showings_in(&sale.staff(change("a", to_hour(48))))[0].prices, on_rise_day);
+        assert_eq!(outcome(&sale, change("a", to_hour(0))).prices, Prices::default());
+        let to_annex = ShowingPatch { plan: Some(plan_name("annex")), ..ShowingPatch::default() };
+        assert_eq!(outcome(&sale, change("a", to_annex)).prices, Prices::default());
+    }
+}
+
+#[test]
+fn a_showing_that_was_cancelled_during_a_rise_returns_at_the_new_standard_with_its_own_seat_prices() {
+    let seat_prices =
+        BTreeMap::from([(seats(&["A1"]).remove(0), priced(5_000).category_prices["Standard"].clone())]);
+    let prices = Prices { seat_prices: seat_prices.clone(), ..Prices::default() };
+    let mut sale = sale_of(Showing { prices, price_basis: Some(PriceBasis::Standard), ..film("a", 0) });
+    let cancelled =
+        |cancelled| change("a", ShowingPatch { cancelled: Some(cancelled), ..ShowingPatch::default() });
+
+    sale.staff(cancelled(true));
+    sale.staff(state(json!({"standard_prices": [{"plan": "hall", "prices": priced(15_000)}]})));
+    assert_eq!(outcome(&sale, cancelled(false)).prices, Prices { seat_prices, ..priced(15_000) });
 }

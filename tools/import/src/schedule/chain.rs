@@ -1,6 +1,7 @@
 //! Splits a chain's schedule by venue, for `usher schedule publish`. Each part is then imported like any other file.
 
 mod hall_folder;
+mod moved_rows;
 pub mod weeks;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -12,6 +13,7 @@ use usher_events::time::Timestamp;
 use usher_halls::{StatedHall, short_list};
 
 use self::hall_folder::HallFolder;
+pub(super) use self::moved_rows::moved_rows;
 use super::changes::Comparison;
 use super::halls::Room;
 use super::inputs::{EncodingNotes, HallFile, read_file};
@@ -36,6 +38,8 @@ pub(super) struct VenueRows {
     times: Vec<LocalTimes>,
     /// The halls in the whole schedule. The price table may name any of them.
     pub(super) chain_halls: Arc<BTreeSet<Room>>,
+    /// The normalised names of the server's venues that the schedule lacks. The table may name those too.
+    pub(super) other_venues: Arc<BTreeSet<String>>,
 }
 
 impl std::fmt::Debug for VenueRows {
@@ -66,6 +70,8 @@ impl VenueRows {
 /// What the server knows that affects how a chain's schedule is read.
 #[derive(Debug, Default)]
 pub struct ChainContext {
+    /// The ids of the current venues.
+    pub venues: Vec<String>,
     /// The new names of venues, by id.
     pub venue_names: BTreeMap<String, String>,
     pub films: Vec<KnownFilm>,
@@ -94,8 +100,9 @@ impl ChainVenue {
         self.halls.iter().filter(move |(key, _)| !keys.contains(*key)).map(|(_, name)| name)
     }
 
-    pub fn has_halls_besides(&self, known: &[&StatedHall]) -> bool {
-        self.halls_besides(known).next().is_some()
+    /// Returns whether the schedule needs `hall`, and it is not among the `known` ones.
+    pub fn lacks(&self, hall: &StatedHall, known: &[&StatedHall]) -> bool {
+        self.halls_besides(known).any(|name| stated_name_keys(hall).any(|key| key == hall_key(name)))
     }
 }
 
@@ -134,7 +141,7 @@ impl<'a> ChainSchedule<'a> {
     pub fn read(
         files: &'a ImportFiles,
         hall_folder: Option<&Path>,
-        ChainContext { venue_names, films, time_zone }: ChainContext,
+        ChainContext { venues: current, venue_names, films, time_zone }: ChainContext,
         now: Timestamp,
     ) -> Result<Self, ScheduleError> {
         let options = &files.options;
@@ -160,10 +167,17 @@ impl<'a> ChainSchedule<'a> {
             })?;
 
         let venues = venues_of(&files.file, &entries, &times, &programme.venue_names)?;
-        let rooms = venues.iter().flat_map(|it| it.halls.keys().map(|hall| (name_key(&it.id), hall.clone())));
-        let chain_halls = Arc::new(BTreeSet::from_iter(rooms));
+        let mut chain_halls = BTreeSet::new();
         let mut venues_by_hall = HashMap::new();
-        chain_halls.iter().for_each(|(_, hall)| *venues_by_hall.entry(hall.clone()).or_default() += 1);
+        let mut other_venues =
+            BTreeSet::from_iter(current.iter().chain(programme.venue_names.values()).map(|it| name_key(it)));
+        for venue in &venues {
+            venue.halls.keys().for_each(|hall| *venues_by_hall.entry(hall.clone()).or_default() += 1);
+            for key in [&venue.id, &venue.name].map(|it| name_key(it)) {
+                other_venues.remove(&key);
+                chain_halls.extend(venue.halls.keys().map(|hall| (key.clone(), hall.clone())));
+            }
+        }
 
         let mut notes = Vec::from_iter(encodings.into_notes());
         notes.extend(
@@ -175,7 +189,12 @@ impl<'a> ChainSchedule<'a> {
         Ok(Self {
             files,
             folder,
-            rows: VenueRows { entries, times, chain_halls },
+            rows: VenueRows {
+                entries,
+                times,
+                chain_halls: chain_halls.into(),
+                other_venues: other_venues.into(),
+            },
             venues_by_hall,
             venues,
             notes,
@@ -185,6 +204,28 @@ impl<'a> ChainSchedule<'a> {
     pub fn answers(&self) -> Answers {
         let ScheduleOptions { keep_showings, change_showings, .. } = &self.files.options;
         Answers { keep: keep_showings.clone(), change: change_showings.clone() }
+    }
+
+    /// Refuses a price table that names an unknown venue, because the one that it means would get the general rows. Call
+    /// it after an import has read the table.
+    pub fn check_priced_venues(&self) -> Result<(), ScheduleError> {
+        let VenueRows { chain_halls, other_venues, .. } = &self.rows;
+        let known =
+            BTreeSet::from_iter(chain_halls.iter().map(|(venue, _)| venue).chain(other_venues.iter()));
+        let table = self.files.price_file.get().filter(|_| !self.files.options.ignore_unused_rows);
+        let unknown =
+            table.into_iter().flat_map(|it| it.groups()).filter(|((venue, _), _)| !known.contains(venue));
+        let names = BTreeSet::from_iter(
+            unknown.filter_map(|(_, group)| Some(format!("`{}`", group.venue.as_ref()?))),
+        );
+
+        ScheduleError::unless_empty((!names.is_empty()).then(|| {
+            format!(
+                "the price table has rows for {}, and there is no such venue\n  correct the spelling, or confirm them with \
+                 --ignore-unused-rows",
+                sanitize(&short_list(names.into_iter()))
+            )
+        }))
     }
 
     /// Returns the title of the file's only film.
@@ -233,6 +274,7 @@ impl<'a> ChainSchedule<'a> {
             entries: indexes().map(|at| self.rows.entries[*at].clone()).collect(),
             times: indexes().map(|at| self.rows.times[*at]).collect(),
             chain_halls: Arc::clone(&self.rows.chain_halls),
+            other_venues: Arc::clone(&self.rows.other_venues),
         };
 
         let mut files = ImportFiles { rows: Some(Arc::new(rows)), halls: halls.0, ..self.files.clone() };

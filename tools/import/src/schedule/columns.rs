@@ -222,10 +222,11 @@ impl<'a> Columns<'a> {
         self.starts.sort_unstable();
         self.formats.sort_unstable();
 
-        // The import supports only two titles, so ask the user about any further title column.
+        // Beside the English and the Korean title, a second translation has no language, so ask the user about it.
         let titles = [Role::Film, Role::TranslatedTitle, Role::EnglishTitle, Role::KoreanTitle];
         let present: Vec<_> = titles.into_iter().filter(|role| self.has(*role)).collect();
-        unknown.extend(present.iter().rev().skip(2).filter_map(|role| self.by_role.remove(role)));
+        let supported = if self.has(Role::TranslatedTitle) { 2 } else { 3 };
+        unknown.extend(present.iter().rev().skip(supported).filter_map(|role| self.by_role.remove(role)));
 
         // A round that no film has yet still shows that the times are across the columns.
         if self.has(Role::Start) {

@@ -24,6 +24,12 @@ pub(super) struct InheritedFacts {
     pub(super) later: Vec<LaterStandard>,
 }
 
+impl InheritedFacts {
+    pub(super) fn is_empty(&self) -> bool {
+        self.out_of_service.is_empty() && self.later.is_empty()
+    }
+}
+
 impl Hall {
     /// `plan` is the hall's plan as it is written.
     pub(super) fn state_inherited(&self, plan: &Plan, facts: &mut Facts) {

@@ -155,6 +155,7 @@ impl Hall {
             time_zone: None,
             region: None,
             origin: None,
+            earlier_bands: Vec::new(),
             is_priced_by_table: false,
             inherited_facts: Default::default(),
         }

@@ -9,6 +9,7 @@ use usher_halls::{Block, BlockScope, StatedHall};
 use super::OpeningContent;
 use super::blocks::BlockChoice;
 use super::inputs::set_prices;
+use super::known_bands::KnownBand;
 use super::prepared_halls::PreparedHalls;
 use super::standards::{PriceDoubt, Standards};
 
@@ -28,6 +29,7 @@ pub(super) struct EarlierHall {
     /// With only the blocks that are kept.
     pub(super) stated: StatedHall,
     pub(super) doubt: Option<PriceDoubt>,
+    pub(super) bands: Vec<KnownBand>,
 }
 
 /// Finds the seats of `blocks` in `plan`, which may be another layout of their hall. Returns the blocks with that plan's
@@ -95,7 +97,12 @@ impl EarlierOpening {
             plan.details.opens_at.clear();
             plan.details.blocked.clear();
             add_layout_blocks(&mut plan, &stated.blocks);
-            halls.push(EarlierHall { plan, stated, doubt: standard.doubt.clone() });
+            halls.push(EarlierHall {
+                plan,
+                stated,
+                doubt: standard.doubt.clone(),
+                bands: standard.known_bands(),
+            });
         }
         halls
     }

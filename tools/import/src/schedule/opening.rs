@@ -9,6 +9,7 @@ use usher_events::plan::Plan;
 use usher_events::time::Timestamp;
 use usher_halls::StatedHall;
 
+use super::chain::moved_rows;
 use super::draft_facts::keep_prices;
 use super::facts::Facts;
 use super::halls::VenuesInFile;
@@ -133,6 +134,7 @@ impl ImportContext {
         halls.programme.bookings = bookings;
         halls.programme.closes_at = self.closes_at;
         halls.programme.films = self.films;
+        halls.programme.is_in_chain = files.rows.is_some();
 
         // The server's names are newer than those of an earlier opening.
         let earlier_halls = self.earlier.iter().flat_map(|earlier| &earlier.stated);
@@ -237,7 +239,11 @@ impl<'a> PreparedImport<'a> {
             halls.set_region(region, &mut check);
         }
         let of_check = check.warnings.iter().filter(|it| it.is_about_prices).map(preview::warning);
-        ScheduleError::unless_empty(halls.price_problems(&check, files).into_iter().chain(of_check))?;
+        let mut problems = halls.price_problems(&check, files);
+        if files.rows.is_some() {
+            problems.extend(moved_rows(&check, &halls.programme, &files.options));
+        }
+        ScheduleError::unless_empty(problems.into_iter().chain(of_check))?;
 
         halls.notes.extend(std::mem::take(&mut halls.encodings).into_notes());
         halls.notes.extend(halls.unused_files(&check));

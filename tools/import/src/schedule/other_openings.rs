@@ -8,6 +8,7 @@ use usher_events::halls::{Period, occupied_periods};
 use usher_events::ids::OpeningId;
 use usher_events::time::{Timestamp, rfc3339};
 
+use super::chain::weeks::NATIONAL_PREFIX;
 use super::halls::{Room, venue_key};
 use super::names::hall_key;
 
@@ -109,8 +110,9 @@ impl<'a> Occupancy<'a> {
         self.0.get(room).map_or(&[], Vec::as_slice)
     }
 
-    /// Returns the openings with upcoming showings in a hall.
+    /// Returns the openings with upcoming showings in a hall, except national ones, which have prices of their own.
     pub(super) fn openings_in(&self, room: &Room, now: Timestamp) -> BTreeSet<&'a OpeningId> {
-        self.slots_in(room).iter().filter(|slot| slot.period.start > now).map(|slot| slot.opening).collect()
+        let upcoming = self.slots_in(room).iter().filter(|slot| slot.period.start > now);
+        upcoming.map(|slot| slot.opening).filter(|id| !id.as_str().starts_with(NATIONAL_PREFIX)).collect()
     }
 }

@@ -188,13 +188,14 @@ impl PreparedHalls {
         find_at(earlier.venue.as_deref()).or_else(|| find_at(Some("")).filter(|_| fits()))
     }
 
-    fn copy(&mut self, EarlierHall { plan, stated, doubt }: EarlierHall, opening: &str) {
+    fn copy(&mut self, EarlierHall { plan, stated, doubt, bands }: EarlierHall, opening: &str) {
         let at = self.programme.halls.len();
         self.doubts.extend(doubt.map(|doubt| (at, doubt)));
 
         let standard = Standard::of_plan(plan.details.prices());
         let hall = self.add(shortened(&stated.plan), plan, stated.venue.clone());
         hall.origin = Some(opening.to_owned());
+        hall.earlier_bands = bands;
         hall.stated = Some(StatedHall {
             standard,
             blocks: Vec::new(),
@@ -356,9 +357,7 @@ impl PreparedHalls {
                 facts.add_standard(hall, &hall.overrides(&change.after), change.from);
             }
             // A published opening accepts facts only about a venue that it knows, and the showings come later.
-            if showings.is_empty()
-                || (!self.programme.is_file && !hall.inherited_facts.out_of_service.is_empty())
-            {
+            if showings.is_empty() || (!self.programme.is_file && !hall.inherited_facts.is_empty()) {
                 facts.add_place(hall);
             }
             written.insert(hall.plan.clone(), plan);

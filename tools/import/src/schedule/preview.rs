@@ -218,7 +218,7 @@ pub(super) fn describe(check: &ScheduleCheck, programme: &Programme, notes: &[St
     }
 
     text.extend(close_start_warnings(check));
-    for band in unused_bands(check, &preview) {
+    for band in unused_bands(check, &preview).into_iter().filter(|_| !programme.is_in_chain) {
         let band = sanitize(band);
         let _ = writeln!(text, "band `{band}`: the file gives it to no showing; name it in a `Band` column");
     }

@@ -310,9 +310,11 @@ impl<'a> Standards<'a> {
         groups.into_values().collect()
     }
 
-    /// Returns the overrides that have replaced a plan's prices, unless they differ between its venues.
-    pub(super) fn changed_standard(&self, plan: &str) -> Option<Prices> {
-        let mut venues = self.0.get(plan)?.values().map(HallStandard::overrides);
+    /// Returns the overrides that replace a plan's prices at its next showing, unless they differ between its venues.
+    pub(super) fn changed_standard(&self, plan: &str, now: Timestamp) -> Option<Prices> {
+        let mut venues = self.0.get(plan)?.values().map(|it| {
+            it.upcoming(now).next().map_or_else(|| it.overrides(), |next| it.overrides_on(next.day()))
+        });
         let prices = venues.next()?;
         (!prices.is_empty() && venues.all(|other| other == prices)).then_some(prices)
     }

@@ -68,11 +68,11 @@ impl Templates {
 }
 
 /// Returns the halls with their standard prices as the unnamed band, so that a template does not undo a price change.
-fn with_standard_prices(programme: &Programme) -> Vec<Hall> {
+fn with_standard_prices(programme: &Programme, now: Timestamp) -> Vec<Hall> {
     let standards = Standards::new(programme);
     let mut halls = programme.halls.clone();
     for hall in &mut halls {
-        if let Some(prices) = standards.changed_standard(&hall.plan) {
+        if let Some(prices) = standards.changed_standard(&hall.plan, now) {
             hall.bands.entry(String::new()).or_insert(prices);
         }
     }
@@ -93,7 +93,7 @@ struct Tables<'a> {
 
 impl<'a> Tables<'a> {
     fn new(programme: &'a Programme, language: TemplateLanguage, now: Timestamp) -> Self {
-        let halls = with_standard_prices(programme);
+        let halls = with_standard_prices(programme, now);
         let mut groups: Vec<Hall> = Vec::new();
         let mut group_of_plan = HashMap::new();
         for hall in halls.iter().filter(|hall| !hall.categories.is_empty()) {

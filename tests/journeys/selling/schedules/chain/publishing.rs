@@ -149,3 +149,53 @@ async fn a_week_continues_an_imported_one_and_a_venue_that_joins_a_national_open
     }
     assert_eq!(chain.blocked("national-lights", in_seoul(evening(9))).await, [""; 0]);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_week_with_an_announced_rise_in_its_middle_has_each_days_standard_and_bands() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_hall_folder().await;
+    let morning = |day| Row { hour: 9, band: "Morning", ..film(day) };
+    chain.publish_all("w1", &[morning(2), film(2)], FIRST).unwrap();
+
+    chain.write("prices.csv", &table(15_000).replace("9000,7000", "9500,7000"));
+    let rise = "usher schedule reprice --url $URL --opening '*-w1' --all-halls --prices prices.csv --from 2036-04-14";
+    chain.run("", &format!("{rise} --apply")).unwrap();
+    let week = [morning(13), film(13), morning(14), film(14)];
+    chain.publish_all("w2", &week, "--apply").unwrap();
+
+    for (row, price) in week.into_iter().zip([9_000, 14_000, 9_500, 15_000]) {
+        assert_eq!(chain.price("jeju-w2", row).await, price, "{row:?}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_published_week_takes_a_new_hall_from_the_earlier_one_and_asks_about_a_far_move_and_an_unknown_venue()
+ {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_hall_folder().await;
+    chain.publish_all("w1", &both(film(1)), FIRST).unwrap();
+    chain.publish_all("w2", &both(film(8)), "--apply").unwrap();
+
+    let imax = |day| Row { hall: "IMAX", ..film(day) };
+    let prices =
+        "Venue,Hall,Category,Adult (KRW),Youth (KRW)\n,,Standard,14000,11000\nSeoul,,Standard,14000,11000\n";
+    chain.write("halls/IMAX.csv", "Row,Seat\nA,1\nA,2\n");
+    chain.write("prices.csv", &format!("{prices},IMAX,Standard,20000,17000\n"));
+    chain.publish_all("w1", &[film(1), imax(1)], FIRST).unwrap();
+    let broken = json!([{"plan": "jeju-imax", "seats": ["A2"], "reason": "broken"}]);
+    chain.state("jeju-w1", json!({"out_of_service": broken})).await;
+
+    chain.publish_all("w2", &[film(8), imax(8)], "--apply").unwrap();
+    assert_eq!(chain.price("jeju-w2", imax(8)).await, 20_000);
+    assert_eq!(chain.blocked("jeju-w2", imax(8)).await, ["A2"]);
+
+    let question = chain.publish_all("w2", &both(evening(8)), "--apply").unwrap_err();
+    let offered =
+        Vec::from_iter(question.lines().filter_map(|line| line.split_once("to have both: ")).map(|it| it.1));
+    assert_eq!(offered, ["--keep jeju-w2/jeju-hall-1-0408-1400", "--keep seoul-w2/seoul-hall-1-0408-1400"]);
+    chain.publish_all("w2", &both(evening(8)), &format!("{} --apply", offered.join(" "))).unwrap();
+
+    chain.write("prices.csv", &prices.replace("Seoul", "Seol"));
+    let error = chain.publish_all("w3", &both(film(15)), "--apply").unwrap_err();
+    assert!(error.contains("rows for `Seol`, and there is no such venue"), "{error}");
+}

@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use usher_events::calendar::business_day_at;
+use usher_events::prices::PriceBasis;
 use usher_events::time::Timestamp;
 
 use super::{Comparison, Placed};
@@ -80,7 +81,12 @@ impl Comparison<'_> {
         }
     }
 
+    /// A gala or a special event is missing from the weekly file in any case, so it goes only if the user names it.
     pub(super) fn is_removable(&self, showing: &ScheduledShowing) -> bool {
-        self.programme.sold_seats(showing) == 0 && !self.is_kept(showing)
+        let is_special = showing.price_basis == Some(PriceBasis::Own)
+            && self.programme.is_published()
+            && !self.is_one_off
+            && !self.options.change_showings.contains(&showing.showing);
+        self.programme.sold_seats(showing) == 0 && !self.is_kept(showing) && !is_special
     }
 }

@@ -100,6 +100,7 @@ impl Comparison<'_> {
         // Importing an old file again must not extend a later price change to showings that are on sale.
         let keeps_amounts = old.is_some_and(|Existing { showing: old, stays, .. }| {
             stays
+                && !old.cancelled
                 && standard.follows_a_standard(old)
                 && standard.standard.on(old.day()) == standard.standard.on(showing.day())
         });
@@ -141,6 +142,12 @@ impl Comparison<'_> {
             if is_for_other_days || in_hall.is_some_and(|old| hall.has_band(&old.showing.prices, band)) {
                 return Ok(Priced::default());
             }
+            if let Some(known) =
+                standard.known_band(band, showing.day()).filter(|_| standard.is_ordinary(table))
+            {
+                showing.prices = with_seat_prices(hall, hall.overrides(&known), old);
+                return Ok(Priced::default());
+            }
             let amounts = price_differences(&difference.before, &difference.after);
             let day = standard.first_day_like(showing.day());
             return Err(ImportError::new(
@@ -151,7 +158,21 @@ impl Comparison<'_> {
 
         // Staff may have raised the band since the last import, which an unchanged table must not undo.
         let band_amounts = Some(Digest::of(&standard.complete(&prices)));
-        if has_band && !changes_standard && in_hall.is_some_and(|old| old.band_amounts == band_amounts) {
+        // Nor may a table that has the raised band bring the rise forward.
+        let has_risen = |other: &ScheduledShowing| {
+            matches!(other.price_basis, Some(PriceBasis::Band(_)))
+                && other.prices != showing.prices
+                && other.records_band(band)
+                && hall.has_band(&other.prices, band)
+                && self.mark_of(other).is_some_and(|mark| Some(mark.band_amounts) != band_amounts)
+        };
+        let keeps_amounts = |imported: Digest| {
+            Some(imported) == band_amounts || standard.showings.iter().copied().any(has_risen)
+        };
+        if has_band
+            && !changes_standard
+            && in_hall.and_then(|old| old.band_amounts).is_some_and(keeps_amounts)
+        {
             return Ok(Priced::default());
         }
 

@@ -102,6 +102,10 @@ fn only_a_title_in_hangul_beside_an_english_one_is_korean() {
         "Heat",
     ];
     assert_eq!(read("Film,English title", &rows, json!([])), expected);
+
+    let rows = ["紙の月,Paper Moons,종이 달", "Up,Up,업", "기생충,Parasite,기생충"];
+    let expected = ["紙の月 | en: Paper Moons | ko: 종이 달", "Up | ko: 업", "Parasite | ko: 기생충"];
+    assert_eq!(read("Film,English title,Korean title", &rows, json!([])), expected);
 }
 
 #[test]

@@ -174,7 +174,9 @@ impl PreparedHalls {
         let is_in_chain = |(venue, hall): &Room| {
             let mut from_venue =
                 chain.into_iter().flat_map(|halls| halls.range((venue.clone(), hall.clone())..));
-            if venue.is_empty() {
+            if files.rows.as_ref().is_some_and(|rows| rows.other_venues.contains(venue)) {
+                true
+            } else if venue.is_empty() {
                 from_venue.any(|(_, other)| hall.is_empty() || other == hall)
             } else {
                 from_venue.next().is_some_and(|(at, other)| at == venue && (hall.is_empty() || other == hall))

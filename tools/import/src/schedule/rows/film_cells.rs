@@ -57,9 +57,15 @@ impl RowReader<'_> {
             return Err(ImportError::new(Cause::UnknownLanguage, &[&self.cell(Role::TranslatedTitle)]));
         }
 
-        // A file has at most two columns of titles.
         let english = title(Role::EnglishTitle)?;
         let korean = Some(title(Role::KoreanTitle)?).filter(|title| !title.is_empty()).unwrap_or(second);
+        if !first.is_empty() && !first.contains(is_hangul) && !korean.is_empty() {
+            let translations = [(ENGLISH, english), (KOREAN, korean)].into_iter();
+            let others = translations.filter(|(_, title)| !title.is_empty() && *title != first);
+            let titles = others.map(|(language, title)| (language.to_owned(), title)).collect();
+            return Ok((first, titles));
+        }
+
         let (main, language, translation) = match (first.is_empty(), english.is_empty()) {
             (true, _) => (english, KOREAN, korean),
             (false, true) => (first, KOREAN, korean),

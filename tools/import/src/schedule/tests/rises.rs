@@ -1,5 +1,6 @@
 //! Tests of a rise from a day, which goes by each showing's recorded basis, and of imports and copies after it.
 
+use super::corrections::templates;
 use super::season::{PLAN_PRICE, kinds};
 use super::staff_changes::{Opening, gala};
 use super::standards::check_changes;
@@ -67,14 +68,52 @@ fn after_a_rise_the_week_imports_with_the_old_and_the_new_table_and_is_no_change
 }
 
 #[test]
-fn a_new_showing_before_a_rise_does_not_get_a_band_of_the_new_table() {
+fn a_new_showing_before_a_rise_gets_its_band_as_the_hall_has_it_then_and_never_from_the_new_table() {
     let mut opening = Opening::with_week(WEEK);
-    opening.rise(15_000, json!({}));
+    opening.rise(15_000, json!({"Morning": won(10_000)}));
     opening.set_table(15_000, 10_000);
+    opening.0["halls"][0]["bands"]["Late"] = won(12_000);
+
+    opening.import("A,1,2027-03-08,09:00,11:00,Morning", json!({}));
+    assert_eq!(opening.prices()[4], 9_000);
     assert_eq!(
-        outcome(&opening.check("A,1,2027-03-08,09:00,11:00,Morning", json!({}))),
+        outcome(&opening.check("A,1,2027-03-08,22:00,23:00,Late", json!({}))),
         ["2 BandForOtherStandard"]
     );
+}
+
+#[test]
+fn after_a_rise_of_only_a_band_from_a_day_neither_table_moves_that_day() {
+    for morning in [9_000, 10_000] {
+        let mut opening = Opening::with_week(WEEK);
+        let bands = json!({"Morning": won(10_000)});
+        opening
+            .change_prices(json!({"prices": {}, "bands": bands, "from_now_on": true, "from": "2027-03-10"}));
+
+        opening.set_table(PLAN_PRICE, morning);
+        opening.import(WEEK, json!({}));
+        assert_eq!(opening.prices(), [PLAN_PRICE, 9_000, PLAN_PRICE, 10_000], "{morning}");
+    }
+}
+
+#[test]
+fn a_cancelled_showing_that_a_file_restores_after_a_rise_has_the_new_standard() {
+    let mut opening = Opening::with_week(WEEK);
+    opening.patch("plan-1-0310-1900", json!({"cancelled": true}));
+    opening.rise(15_000, json!({}));
+
+    opening.import(WEEK, json!({"change_showings": ["plan-1-0310-1900"]}));
+    assert_eq!(opening.prices()[2], 15_000);
+}
+
+#[test]
+fn a_template_has_the_standard_of_the_next_showing_and_not_todays() {
+    let mut opening = Opening::with_week("A,1,2027-03-10,19:00,21:00,");
+    opening.rise(15_000, json!({}));
+    opening.0["halls"][0]["bands"] = json!({});
+
+    let tables = String::from_iter(templates(&opening.0, TemplateLanguage::En).prices.into_values());
+    assert!(tables.contains("15000"), "{tables}");
 }
 
 #[test]

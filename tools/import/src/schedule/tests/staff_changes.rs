@@ -234,3 +234,12 @@ fn the_marks_of_the_consoles_draft_hold_after_its_publication() {
     opening.patch(MONDAY, gala(40_000));
     assert_eq!(opening.import(&WEEK.replace("B,", "C,"), json!({})), ["Edited", "Changed title"]);
 }
+
+#[test]
+fn removing_omitted_showings_spares_a_gala_unless_it_is_named() {
+    let opening = changed_week(&gala(40_000));
+    for (named, removed) in [(json!([]), 0), (json!([MONDAY]), 1)] {
+        let options = json!({"remove_omitted": true, "change_showings": named});
+        assert_eq!(opening.check("C,1,2027-03-01,10:00,12:00,", options).removed.len(), removed);
+    }
+}
