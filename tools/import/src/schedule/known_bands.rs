@@ -5,8 +5,10 @@ use std::collections::{BTreeMap, HashSet};
 
 use jiff::civil::Date;
 use usher_events::prices::{PriceBasis, Prices};
+use usher_events::time::Timestamp;
 use usher_halls::is_same_list;
 
+use super::ScheduledShowing;
 use super::standards::HallStandard;
 use crate::band_names::band_key;
 
@@ -56,5 +58,21 @@ impl HallStandard<'_> {
             .filter(|it| it.key == key && is_same_list(&it.standard, &standard))
             .map(|it| it.prices)
             .next_back()
+    }
+
+    /// Returns the overrides of the band's upcoming showings around `copy`, if they have other amounts than the copy.
+    pub(super) fn band_around(&self, band: &str, copy: &ScheduledShowing, now: Timestamp) -> Option<Prices> {
+        let standard = self.standard.on(copy.day());
+        let alike =
+            self.upcoming(now).filter(|it| it.records_band(band) && self.standard.on(it.day()) == standard);
+        let (before, after): (Vec<_>, Vec<_>) = alike.partition(|it| it.starts_at <= copy.starts_at);
+
+        let amounts = |it: &ScheduledShowing| {
+            self.complete(&Prices { seat_prices: BTreeMap::new(), ..it.prices.clone() })
+        };
+        let around = Vec::from_iter(before.last().into_iter().chain(after.first()).map(|it| amounts(it)));
+        let own = amounts(copy);
+        let is_usual = around.iter().any(|it| is_same_list(it, &own));
+        around.first().filter(|_| !is_usual).map(|it| self.hall.overrides(it))
     }
 }

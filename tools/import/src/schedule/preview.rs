@@ -179,7 +179,8 @@ pub(super) fn close_start_warnings(check: &ScheduleCheck) -> Vec<String> {
 fn unused_bands<'a>(check: &ScheduleCheck, preview: &Preview<'a>) -> BTreeSet<&'a String> {
     let is_used = |band: &str| {
         check.showings.iter().any(|ScheduleLine { showing, .. }| {
-            preview.halls.get(&showing.plan).is_some_and(|hall| hall.has_band(&showing.prices, band))
+            showing.records_band(band)
+                || preview.halls.get(&showing.plan).is_some_and(|hall| hall.has_band(&showing.prices, band))
         })
     };
     let mut bands = BTreeSet::from_iter(preview.programme.halls.iter().flat_map(|hall| hall.bands.keys()));

@@ -263,7 +263,7 @@ impl PriceChange {
     }
 }
 
-/// Gives a showing the standard prices of its day if that is its basis. Any other copy keeps its original's amounts.
+/// Gives a showing what its basis costs on its day. If that is not known, a copy keeps its original's amounts.
 fn update_prices(
     showing: &mut ScheduledShowing,
     standard: &HallStandard<'_>,
@@ -277,6 +277,13 @@ fn update_prices(
         Some(PriceBasis::Standard) => {}
         Some(PriceBasis::Own) => return None,
         Some(PriceBasis::Band(band)) => {
+            // A form that names the `band` has shown its amounts to the user.
+            if showing.band.is_none()
+                && let Some(prices) = standard.band_around(band, showing, now)
+            {
+                showing.prices = standard.hall.with_own_seat_prices(prices, &showing.prices);
+                return None;
+            }
             return standard.has_outgrown_band(showing, now).then(|| Concern::OutdatedBand(band.clone()));
         }
         None if standard.is_ordinary(&showing.prices) => showing.price_basis = Some(PriceBasis::Standard),

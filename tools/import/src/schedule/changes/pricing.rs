@@ -132,6 +132,21 @@ impl Comparison<'_> {
             return if may_stay { Ok(Priced::default()) } else { Err(hall.unpriced_band_error(band)) };
         };
 
+        // What a browser remembers says nothing about this import, and has only one side of a rise.
+        if hall.remembered_bands.contains(band) {
+            let on = |it: &ScheduledShowing| standard.standard.on(it.day());
+            if has_band && in_hall.is_some_and(|old| !old.showing.cancelled && on(old.showing) == on(showing))
+            {
+                return Ok(Priced::default());
+            }
+            if standard.is_outdated(band, showing.day())
+                && let Some(known) = standard.known_band(band, showing.day())
+            {
+                showing.prices = with_seat_prices(hall, hall.overrides(&known), old);
+                return Ok(Priced::default());
+            }
+        }
+
         let changes_standard = standard.change_for(self.options.table_purpose()).is_some();
         if !changes_standard
             && let Some(table) = hall.table_standard()
@@ -214,7 +229,7 @@ fn with_seat_prices(hall: &Hall, prices: Prices, old: Option<Existing<'_>>) -> P
 }
 
 impl ScheduledShowing {
-    fn records_band(&self, band: &str) -> bool {
+    pub(in crate::schedule) fn records_band(&self, band: &str) -> bool {
         matches!(&self.price_basis, Some(PriceBasis::Band(own)) if band_key(own) == band_key(band))
     }
 }

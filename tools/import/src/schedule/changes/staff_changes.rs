@@ -88,13 +88,26 @@ impl Comparison<'_> {
             return if is_conflict { StaffChange::Conflicts } else { StaffChange::None };
         };
 
-        if mark.showing == self.showing_digest(old) && !self.is_elsewhere(old, row) && !ends_own_prices {
+        if self.may_undo_band_change(old, result) {
+            StaffChange::Conflicts
+        } else if mark.showing == self.showing_digest(old) && !self.is_elsewhere(old, row) && !ends_own_prices
+        {
             StaffChange::None
         } else if mark.row == row.mark {
             StaffChange::Stands
         } else {
             StaffChange::Conflicts
         }
+    }
+
+    /// Returns whether `result` has other amounts for the band of `old`, and nothing tells which are newer. A draft has no
+    /// amounts yet when its rows get their marks.
+    fn may_undo_band_change(&self, old: &ScheduledShowing, result: &ScheduledShowing) -> bool {
+        matches!(old.price_basis, Some(PriceBasis::Band(_)))
+            && (&old.price_basis, &old.plan) == (&result.price_basis, &result.plan)
+            && old.prices != result.prices
+            && self.mark_of(old).is_some_and(|mark| mark.band_amounts == Digest::default())
+            && self.standards.of(old).is_some_and(|it| it.change_for(self.options.table_purpose()).is_none())
     }
 
     /// Returns whether staff have given the showing another hall than the row's.
@@ -129,6 +142,10 @@ impl Comparison<'_> {
                 && showing.prices != old.prices
         };
         match self.apply_prices(&mut showing, Some(existing), row) {
+            Ok(priced) if self.may_undo_band_change(old, &showing) => {
+                mark.band_amounts = priced.band_amounts.unwrap_or_default();
+                (old.clone(), mark)
+            }
             Ok(priced) if follows_table(&showing) && !self.is_kept(old) => {
                 mark.band_amounts = priced.band_amounts.unwrap_or(mark.band_amounts);
                 (showing, mark)

@@ -154,7 +154,7 @@ fn a_copy_across_a_rise_follows_its_basis_and_has_no_mark() {
     opening.rise(15_000, json!({"Morning": won(10_000)}));
     opening.patch("plan-1-0310-1900", gala(PLAN_PRICE));
 
-    let copy = |nth: usize| {
+    let copy = |opening: &Opening, nth: usize| {
         let mut copy = opening.0["showings"][nth].clone();
         copy.as_object_mut().unwrap().extend([
             ("showing".to_owned(), json!("copy")),
@@ -169,8 +169,59 @@ fn a_copy_across_a_rise_follows_its_basis_and_has_no_mark() {
         assert!(added["import_mark"].is_null());
         (added["prices"].clone(), kinds(&check.warnings))
     };
-    assert_eq!(copy(0), (won(15_000), vec![]));
-    assert_eq!(copy(1), (won(9_000), vec![OutdatedBand]));
-    assert_eq!(copy(2), (won(PLAN_PRICE), vec![]));
-    assert_eq!(copy(3), (won(10_000), vec![]));
+    assert_eq!(copy(&opening, 0), (won(15_000), vec![]));
+    assert_eq!(copy(&opening, 1), (won(10_000), vec![]));
+    assert_eq!(copy(&opening, 2), (won(PLAN_PRICE), vec![]));
+    assert_eq!(copy(&opening, 3), (won(10_000), vec![]));
+
+    // No showing says any more what the band costs after the rise.
+    opening.patch("plan-1-0310-0900", gala(PLAN_PRICE));
+    assert_eq!(copy(&opening, 1), (won(9_000), vec![OutdatedBand]));
+}
+
+/// A week from the console's draft, whose marks have no amounts, after its band has risen to 10,000.
+fn drafted_week_with_raised_band() -> Opening {
+    let mut opening = Opening::with_week(WEEK);
+    for mark in opening.0["halls"][0]["stated"]["import_marks"].as_object_mut().unwrap().values_mut() {
+        let mut parts = Vec::from_iter(mark.as_str().unwrap().split('.'));
+        parts[6] = "0";
+        *mark = parts.join(".").into();
+    }
+    opening.change_prices(json!({"prices": {}, "bands": {"Morning": won(10_000)}, "from_now_on": true}));
+    opening
+}
+
+#[test]
+fn a_table_with_other_amounts_for_a_band_of_a_drafted_week_is_asked_about_once() {
+    for (answer, morning) in [("keep", 10_000), ("overwrite", 9_000)] {
+        let mut opening = drafted_week_with_raised_band();
+        assert_eq!(outcome(&opening.check(WEEK, json!({}))), ["3 StaffChanged", "5 StaffChanged"]);
+
+        opening.import(WEEK, json!({"staff_changes": answer}));
+        assert_eq!(opening.import(WEEK, json!({})), ["Unchanged"; 4]);
+        assert_eq!(opening.prices(), [PLAN_PRICE, morning, PLAN_PRICE, morning]);
+    }
+}
+
+#[test]
+fn a_band_that_only_the_browser_remembers_reprices_no_showing_that_has_it() {
+    let mut opening = drafted_week_with_raised_band();
+    opening.0["halls"][0]["bands"] = json!({"Morning": won(9_000)});
+    opening.0["halls"][0]["remembered_bands"] = json!(["Morning"]);
+    assert_eq!(opening.import(WEEK, json!({})), ["Unchanged"; 4]);
+}
+
+#[test]
+fn a_remembered_raised_band_does_not_reach_the_days_before_the_rise() {
+    let mut opening = Opening::with_week(WEEK);
+    opening.rise(15_000, json!({"Morning": won(10_000)}));
+    let hall = &mut opening.0["halls"][0];
+    hall["bands"] = json!({"Morning": won(10_000)});
+    hall["remembered_bands"] = json!(["Morning"]);
+    hall["remembered_standard"] = won(15_000);
+
+    let rows = format!("{WEEK}\nA,1,2027-03-08,09:00,11:00,Morning\nA,1,2027-03-11,09:00,11:00,Morning");
+    assert_eq!(kinds(&opening.check(&rows, json!({})).warnings), []);
+    opening.import(&rows, json!({}));
+    assert_eq!(opening.prices(), [PLAN_PRICE, 9_000, 15_000, 10_000, 9_000, 10_000]);
 }
