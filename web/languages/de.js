@@ -91,8 +91,9 @@ const waitingRoomMessages = {
   spentText: "Die Zeit zum Eintreten oder Wählen ist um.",
   closedTitle: "Der Vorverkauf ist beendet",
   onSale: "Zum aktuellen Angebot",
-  closedText: "Niemand wird mehr eingelassen. Ihr Ticket ist auf dem Gerät, mit dem Sie gebucht haben.",
-  endedText: "Keine Vorstellung ist mehr im Verkauf. Ihr Ticket ist auf dem Gerät, mit dem Sie gebucht haben.",
+  closedText: "Niemand wird mehr eingelassen. Falls Sie gebucht haben, ist Ihr Ticket auf dem dafür genutzten Gerät.",
+  endedText:
+    "Keine Vorstellung ist mehr im Verkauf. Falls Sie gebucht haben, ist Ihr Ticket auf dem dafür genutzten Gerät.",
   calledOffTitle: "Die Veranstaltung ist abgesagt",
   calledOffText: "Der Veranstalter hat alle Vorstellungen abgesagt. Es werden keine Tickets verkauft.",
   drainingTitle: "Die Schlange ist geschlossen",

@@ -2,6 +2,7 @@
 // Checks that concern a draft's programme as a whole: overlapping showings, and probable mistakes.
 
 import { placeOf, showingLabel, showingTimes } from "./draft-names.js";
+import { bandsAcrossChanges } from "./later-prices.js";
 import { groupBy } from "../widgets/group-by.js";
 import { isCutShort } from "../schedule/occupancy.js";
 import { doubtText } from "../schedule/schedule-warnings.js";
@@ -54,6 +55,7 @@ export function uncertainPricesText(halls) {
 export function doubts(draft, hasIssuer) {
   return [
     uncertainPricesText(draft.halls),
+    ...bandsAcrossChanges(draft),
     overlapText(draft, isCutShort, messages.warnMayOverlap),
     hasIssuer === undefined && isForMembers(draft) && messages.warnIssuerUnknown,
   ].filter((text) => text !== false);

@@ -11,6 +11,8 @@ import { seatsOf } from "./draft.js";
 import { base64, selectInput, currencies, fileInput } from "../widgets/draft-fields.js";
 import { ignoredText } from "../plans/file-errors.js";
 import { programmeHalls } from "./hall-prices.js";
+import { overridesEnteredPrices, showingsByStandard } from "./later-prices.js";
+import { setStandard } from "./origin-changes.js";
 import { priceTemplateButton } from "../schedule/templates.js";
 import { groupBy } from "../widgets/group-by.js";
 import { lazyDetails, shortList } from "../widgets/long-lists.js";
@@ -166,19 +168,57 @@ function uncertainPricesNote({ again: rerender }, halls) {
   );
 }
 
-/** The changes of the standard prices that the earlier opening has announced.
+/** The changes of the standard prices that the earlier opening has announced, and which showings they reach.
  * @param {StepContext} context @param {DraftHall[]} halls */
-const laterPricesNotes = ({ again: rerender }, halls) =>
-  halls.flatMap((hall) =>
-    (hall.laterPrices ?? []).map((later) => {
-      const remove = () => {
-        hall.laterPrices = hall.laterPrices?.filter((other) => other !== later);
-        rerender();
+const laterPricesNotes = ({ draft, again: rerender }, halls) =>
+  halls.flatMap((hall) => {
+    if (!hall.laterPrices?.length) return [];
+    const showings = showingsByStandard(hall, draft.showings);
+    const isUndecided = overridesEnteredPrices(hall, draft.showings);
+
+    return hall.laterPrices.map((later) => {
+      const { length: count } = showings.get(later.prices) ?? [];
+      const coversAll = count > 0 && showings.size === 1;
+      /** @type {(label: string, name: string, change: () => unknown) => HTMLElement} */
+      const choice = (label, name, change) =>
+        button(
+          label,
+          () => {
+            change();
+            rerender();
+          },
+          { name },
+        );
+      const remove = () => (hall.laterPrices = hall.laterPrices?.filter((other) => other !== later));
+      const edit = () => {
+        setStandard(hall, later.prices);
+        hall.laterPrices = hall.laterPrices?.filter(({ from }) => from > later.from);
       };
-      const text = messages.laterPrices(placeOf(hall), formatDay(later.from), shortList(allAmounts(later.prices)));
-      return html("p", { class: "acts offer" }, text, button(messages.remove, remove, { name: "remove-later-prices" }));
-    }),
-  );
+      const keep = () => (hall.keepsLaterPrices = true);
+
+      return html(
+        "div",
+        { "data-warning": "later-prices" },
+        html(
+          "p",
+          { class: (coversAll || (isUndecided && count > 0)) && "fault" },
+          messages.laterPrices(placeOf(hall), formatDay(later.from), shortList(allAmounts(later.prices))),
+        ),
+        count > 0 &&
+          html("p", {}, coversAll ? messages.laterPricesForAll : messages.laterPricesFor(units.showings(count))),
+        html(
+          "p",
+          { class: "acts offer" },
+          coversAll && choice(messages.editLaterPrices, "edit-later-prices", edit),
+          isUndecided &&
+            count > 0 &&
+            showings.has(undefined) &&
+            choice(messages.keepLaterPrices, "keep-later-prices", keep),
+          choice(messages.removeLaterPrices, "remove-later-prices", remove),
+        ),
+      );
+    });
+  });
 
 /** @param {StepContext} context @param {DraftHall[]} halls Halls with one price sheet @param {string} title */
 function sheetEditor(context, halls, title) {
@@ -202,6 +242,7 @@ function sheetEditor(context, halls, title) {
     { class: "step", "data-hall": halls[0].id, ...dropAttributes },
     html("h3", {}, title),
     uncertainPricesNote(context, halls),
+    context.live(() => laterPricesNotes(context, halls)),
     sharingControls(context, halls),
     html(
       "div",
@@ -223,7 +264,6 @@ function sheetEditor(context, halls, title) {
     ),
     context.live(() => html("p", { class: "fault" }, ticketTypesError(sheet.types, sheet.currency))),
     context.live(() => seatPriceOverrides(context, halls)),
-    laterPricesNotes(context, halls),
     bands,
   );
 }

@@ -1,10 +1,10 @@
 // @ts-check
 // The new-opening wizard's last step: it shows what will be on sale, checks the draft again, and publishes it.
 
-import { parsePrice } from "../prices/amounts.js";
+import { amountTexts, parsePrice } from "../prices/amounts.js";
 import { DRAFT_KEY_PREFIX, requestBody, draftId, seatsOf, warnings } from "./draft.js";
 import { doubts } from "./draft-checks.js";
-import { unsoldSeats } from "./draft-facts.js";
+import { laterPricesOf, unsoldSeats } from "./draft-facts.js";
 import { placeOf } from "./draft-names.js";
 import { shortList } from "../widgets/long-lists.js";
 import { findOriginChanges, originChangeElements } from "./origin-changes.js";
@@ -48,6 +48,12 @@ export async function scheduleOpening(shell, opening, body, draft) {
   void showFansLink(opening);
 }
 
+/** @param {import("../prices/fares.js").Prices} prices */
+const amountsOf = (prices) => ({
+  amounts: amountTexts(prices.category_prices),
+  seatAmounts: amountTexts(prices.seat_prices),
+});
+
 /** Summarises the number of seats in all showings, and their total price. @param {Draft} draft */
 export function inventorySummary({ halls, showings, isRoomOnly }) {
   if (isRoomOnly) return messages.waitingRoomSummary;
@@ -55,16 +61,21 @@ export function inventorySummary({ halls, showings, isRoomOnly }) {
   let seatCount = 0;
   // Sums prices per hall and band, not per showing, because a cinema chain's showings have millions of seats in total.
   const totals = halls.flatMap((hall) =>
-    [...groupBy(showingsByHall.get(hall.id) ?? [], ({ band }) => band ?? "")].flatMap(([band, { length: count }]) => {
-      const priced = seatsOf(hall, band ? findBand(sheetOf(hall), band) : undefined);
-      const unsold = unsoldSeats(hall);
-      const seats = priced.filter(({ id }) => !unsold[id]);
-      seatCount += seats.length * count;
-      return [...groupBy(seats, ({ amount }) => amount)].map(([amount, { length }]) => {
-        const price = parsePrice(amount, sheetOf(hall).currency);
-        return price && { ...price, amount: price.amount * length * count };
-      });
-    }),
+    [...groupBy(showingsByHall.get(hall.id) ?? [], (it) => it.band || laterPricesOf(hall, it))].flatMap(
+      ([basis, { length: count }]) => {
+        const priced = seatsOf(
+          hall,
+          typeof basis === "string" ? findBand(sheetOf(hall), basis) : basis && amountsOf(basis),
+        );
+        const unsold = unsoldSeats(hall);
+        const seats = priced.filter(({ id }) => !unsold[id]);
+        seatCount += seats.length * count;
+        return [...groupBy(seats, ({ amount }) => amount)].map(([amount, { length }]) => {
+          const price = parsePrice(amount, sheetOf(hall).currency);
+          return price && { ...price, amount: price.amount * length * count };
+        });
+      },
+    ),
   );
   const sum = formatTotals(totals);
   return `${units.seats(seatCount)}, ${sum ? messages.potentialSummary(sum) : messages.withoutPrices}`;

@@ -2,10 +2,9 @@
 // Imports and copies showings in a draft.
 
 import { draftId, editableTitles } from "./draft.js";
-import { blocksOf, canShare, laterPricesOf, setVenue } from "./draft-facts.js";
+import { blocksOf, canShare, setVenue } from "./draft-facts.js";
 import { hallName, showingFilms, showingTimes } from "./draft-names.js";
 import { pricesOrigin, programmeHalls } from "./hall-prices.js";
-import { groupBy } from "../widgets/group-by.js";
 import { lazyDetails } from "../widgets/long-lists.js";
 import { findBand, sheetOf } from "../prices/price-sheets.js";
 import { filmDetails } from "../schedule/known-films.js";
@@ -76,13 +75,8 @@ export function draftSummary(draft) {
   });
 
   const hallOf = hallFinder(halls);
-  const byId = groupBy(draft.halls, ({ id }) => id);
   return saleSummary(
-    scheduledShowings(draft).map((showing) => {
-      const [own] = byId.get(showing.plan) ?? [];
-      const prices = laterPricesOf(own, draft.showings[Number(showing.showing)]);
-      return { showing: { ...showing, prices }, hall: hallOf(showing) };
-    }),
+    scheduledShowings(draft).map((showing) => ({ showing, hall: hallOf(showing) })),
     { changes },
   );
 }

@@ -20,6 +20,7 @@ import { needsAnswer } from "../plans/file-errors.js";
 import { groupBy } from "../widgets/group-by.js";
 import { buildPlan } from "../plans/hall-layout.js";
 import { bandPrices, detailsOf, priceErrors, seatsOf } from "./hall-prices.js";
+import { laterPriceErrors } from "./later-prices.js";
 import { phaseErrors, phasesOf } from "../rules/phases.js";
 import { withoutInactiveRules, policyErrors } from "../rules/policy.js";
 import { findBand, sheetOf } from "../prices/price-sheets.js";
@@ -65,6 +66,7 @@ export { detailsOf, displayTitle, editableTitles, hallName, seatsOf };
  *   The hall that this one is a copy of, as staff last saw it. A national onsale copies no prices
  * @property {Record<string, string>} [outOfService] The reason for each seat
  * @property {import("../schedule/stated-halls.js").LaterPrices[]} [laterPrices]
+ * @property {boolean} [keepsLaterPrices] Set once staff have agreed that the prices they entered end on that day
  * @property {{venue_name?: string, hall_name?: string}} [shown] Set if the venue or the hall has been renamed
  * @property {boolean} [sharesHall]
  * @property {string} [zone] Overrides the draft's time zone
@@ -281,7 +283,7 @@ export function validateDraft(draft, now, takenIds, hasIssuer) {
           ),
           overlapText(draft, isOverlap, messages.showingsOverlap),
         ],
-    prices: priceErrors(draft),
+    prices: [...priceErrors(draft), ...laterPriceErrors(draft)],
     rules: [
       ...allRules()
         .filter(appliesTo(draft))

@@ -17,7 +17,7 @@ import { messages as priceMessages } from "../prices/messages/prices.messages.js
  */
 
 /** A hall's seats, each with its category and price text. Empty if the hall has no layout or has import errors.
- * @param {DraftHall} hall @param {Band} [band] */
+ * @param {DraftHall} hall @param {Pick<Band, "amounts" | "seatAmounts" | "isOneOff">} [band] */
 export function seatsOf(hall, band) {
   const [{ plan, faults, seatAmounts }, { amounts }] = [hall, band ?? sheetOf(hall)];
   const zones = /** @type {{rows: {seats: {seat_guid: string, category?: string}[]}[]}[]} */ (

@@ -102,6 +102,16 @@ const nextId = (id) =>
     ? id.replace(/\d{1,9}$/, (digits) => String(Number(digits) + 1).padStart(digits.length, "0"))
     : `${id}-2`;
 
+/** A title that ends in the id's week, as "Jeju · w2" does for `jeju-w2`, gets the next week. Any other number may be
+ * a sequel's.
+ * @param {import("./draft.js").Titles} titles @param {string} id */
+function nextTitles({ en, ko }, id) {
+  const part = /\b(?:w|week)-?\d+$/.exec(id)?.[0];
+  const next = (/** @type {string} */ title) =>
+    part ? title.replace(new RegExp(`\\b${part.replace("-", "[- ]")}$`, "i"), nextId) : title;
+  return { en: next(en), ko: next(ko) };
+}
+
 /** @param {Shell} shell */
 async function startNextOpening(shell) {
   const last = shell.selected;
@@ -114,7 +124,7 @@ async function startNextOpening(shell) {
   const draft = {
     ...blankDraft(uuid(), zone, policy),
     id: nextId(last.opening),
-    titles: editableTitles(last.status),
+    titles: nextTitles(editableTitles(last.status), last.opening),
     poster: last.status.poster ?? "",
     hasBeacon: Boolean(beacon),
     isRoomOnly: halls.length === 0,

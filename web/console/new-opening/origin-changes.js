@@ -57,7 +57,7 @@ function originFromSource(hall) {
 
 /** Gives the hall prices of its own. Its bands keep their amounts.
  * @param {DraftHall} hall @param {import("../prices/fares.js").Prices} prices */
-function setStandard(hall, prices) {
+export function setStandard(hall, prices) {
   const before = detailsOf(hall);
   const bands = Object.entries(bandPrices({ halls: [hall] })[hall.id]);
   Object.assign(hall, editablePrices(prices, sheetOf(hall).currency), {

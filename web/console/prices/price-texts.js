@@ -1,8 +1,9 @@
 // @ts-check
 // Writes price lists, and the differences between two.
 
+import { typeTitle } from "./fares.js";
 import { groupBy } from "../widgets/group-by.js";
-import { localizedTitle, money } from "../localization/localization.js";
+import { money } from "../localization/localization.js";
 import { units } from "../localization/messages/units.messages.js";
 
 /** @import { Price, Prices, TicketType } from "./fares.js" */
@@ -13,10 +14,7 @@ function namedAmounts({ category_prices: standard, seat_prices: seats, ticket_ty
   const entries = (byName = {}, type = undefined) =>
     Object.entries(byName)
       .sort(([a], [b]) => a.localeCompare(b))
-      .map(([name, price]) => [
-        type ? `${name} ${localizedTitle({ title: type.name, titles: type.titles })}` : name,
-        money(price),
-      ]);
+      .map(([name, price]) => [type ? `${name} ${typeTitle(types, type.name)}` : name, money(price)]);
   return new Map([
     ...entries(standard, types[0]),
     ...types.slice(1).flatMap((type) => entries(type.category_prices, type)),

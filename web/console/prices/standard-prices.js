@@ -116,17 +116,18 @@ async function findElsewhere(shell, own, changes, typed) {
   return found;
 }
 
-/** @param {Shell} shell @param {OpeningClient} own @param {StandardChange[]} changes
+/** Returns whether there was anything to offer.
+ * @param {Shell} shell @param {OpeningClient} own @param {StandardChange[]} changes
  * @param {TypedBands | null} [typed] Set if the bands change too */
 export async function offerToOtherOpenings(shell, own, changes, typed = null) {
   // What staff try out in a rehearsal must not change a real sale.
-  if (changes.length === 0 || own.status.rehearsal) return;
+  if (changes.length === 0 || own.status.rehearsal) return false;
   const found = await findElsewhere(shell, own, changes, typed).catch(async (error) => {
     if (!(error instanceof ApiError)) throw error;
     await infoDialog(messages.otherOpeningsUnread, []);
     return [];
   });
-  if (found.length === 0) return;
+  if (found.length === 0) return false;
 
   const choices = [...groupBy(found, ({ opening, text }) => `${opening.opening} ${text}`).values()].map((halls) => {
     const [{ opening, text }] = halls;
@@ -135,6 +136,11 @@ export async function offerToOtherOpenings(shell, own, changes, typed = null) {
     const label = `${localizedTitle(opening.status)} (${opening.opening}), ${names}: ${text}`;
     return { halls, checkbox, field: html("label", { class: "tick" }, checkbox, label) };
   });
+  const requireOne = () =>
+    choices[0].checkbox.setCustomValidity(choices.some(({ checkbox }) => checkbox.checked) ? "" : messages.tickOpening);
+  for (const { checkbox } of choices) checkbox.addEventListener("input", requireOne);
+  requireOne();
+
   const isConfirmed = await confirmDialog({
     title: messages.otherOpeningsTitle,
     lines: [messages.otherOpeningsHint],
@@ -147,7 +153,8 @@ export async function offerToOtherOpenings(shell, own, changes, typed = null) {
   for (const [opening, halls] of groupBy(chosen, (it) => it.opening)) {
     const priceChanges = halls.map(({ priceChange }) => priceChange);
     const requests = await planPriceChanges(shell, opening, priceChanges);
-    if (!(await sendRequests(shell, opening.opening, requests, messages.otherOpeningChanged(opening.opening)))) return;
+    if (!(await sendRequests(shell, opening.opening, requests, messages.otherOpeningChanged(opening.opening)))) break;
     await rememberChangedBands(opening.opening, priceChanges);
   }
+  return true;
 }

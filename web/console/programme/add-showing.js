@@ -2,7 +2,7 @@
 // The form that adds a showing at a venue. It offers the venue's films, halls and openings, and asks for no ids.
 
 import { openingName } from "./day-chart.js";
-import { timestampOn, zoneOf } from "./day-layout.js";
+import { dayOf, timestampOn, zoneOf } from "./day-layout.js";
 import { choiceNamed, filmChoices, modelInTimetable } from "./film-choices.js";
 import { addShowing, chooseHall } from "./new-showing.js";
 import { hasSpecialPrices, readVenueHalls, shownName } from "./hall-uses.js";
@@ -232,7 +232,8 @@ class AddShowingForm {
     return this.#followFilm(options);
   }
 
-  /** Proposes the opening that sells the film around that day, or for another film the venue's nearest showing.
+  /** Proposes the opening that sells the film around that day, or for another film the venue's nearest showing. An
+   * opening whose sale ends before that day comes last.
    * @param {LoadOptions} [options] */
   #followFilm(options) {
     const offered = [...this.#opening.options].map(({ value }) => value);
@@ -240,7 +241,16 @@ class AddShowingForm {
     const ofFilm = (this.#chosenFilm?.showings ?? []).filter(({ opening }) => offered.includes(opening));
     const isChosen = this.#shell.isOpeningChosen && offered.includes(this.#shell.opening);
 
-    const proposed = this.#nearest(ofFilm) ?? (isChosen ? this.#shell : this.#nearest(onSale));
+    const lasts = (/** @type {{opening: string}} */ { opening }) =>
+      Date.parse(this.#shell.list.client(opening).status.closes_at) > this.#approximateStart;
+    const sellsDay = (/** @type {VenueShowing} */ it) => lasts(it) || dayOf(it) === this.#day.value;
+
+    const proposed =
+      this.#nearest(ofFilm.filter(sellsDay)) ??
+      (isChosen && (ofFilm.length === 0 || lasts(this.#shell)) ? this.#shell : undefined) ??
+      this.#nearest(onSale.filter(sellsDay)) ??
+      this.#nearest(ofFilm) ??
+      this.#nearest(onSale);
     if (proposed) this.#opening.value = proposed.opening;
     this.#suggestEnd();
     return this.#load(options);

@@ -151,8 +151,9 @@ export async function addShowing(shell, hall, details, entered, blocks) {
   const { closes_at, rehearsal } = client.status;
   const programme = { halls: [...described, ...others], showings, closes_at, rehearsal };
 
-  // The empty band asks for the hall's standard prices.
-  const checked = { ...showing, ...(own ?? { band: "" }) };
+  // The empty band asks for the hall's standard prices. A named one keeps the amounts that the form has shown.
+  const band = typeof own?.price_basis === "object" ? own.price_basis.band : undefined;
+  const checked = { ...showing, ...own, band: own ? band : "" };
   const { warnings, overlaps, requests } = await checkShowings(shell, client.opening, programme, [checked]);
   if (overlaps.length > 0) {
     shell.tell(overlapText(overlaps), true);

@@ -13,10 +13,16 @@ import { messages } from "./messages/schedule.messages.js";
  * @typedef {import("./schedule-preview.js").PricedHall} PricedHall
  */
 
+/** The standard prices that a draft's hall has inherited for the showing's day, if they are not the hall's own.
+ * @param {ScheduledShowing} showing @param {PricedHall} [hall] */
+export const laterStandard = (showing, hall) =>
+  hall?.isDraft && !showing.band ? hall.later?.findLast(({ from }) => from <= dayOf(showing))?.prices : undefined;
+
 /** A showing's complete prices. A draft's showing has a band instead of prices.
  * @param {ScheduledShowing} showing @param {PricedHall} [hall] @returns {import("../prices/fares.js").Prices} */
-export function pricesOf({ prices, band = "" }, hall) {
-  const own = hall?.isDraft && band ? hall.bands?.[band] : (prices ?? {});
+export function pricesOf(showing, hall) {
+  const { prices, band = "" } = showing;
+  const own = hall?.isDraft && band ? hall.bands?.[band] : (laterStandard(showing, hall) ?? prices ?? {});
   return hall && own ? new Fares(hall.prices ?? {}, own).merged : {};
 }
 

@@ -1,7 +1,7 @@
 // @ts-check
 // The start of every preview: the distinct price lists, changes of the standard prices, and the blocked seats.
 
-import { pricesOf } from "./differences.js";
+import { laterStandard, pricesOf } from "./differences.js";
 import { allAmounts, changedAmounts, hasSameAmounts } from "../prices/price-texts.js";
 import { blockText, placeName } from "./stated-halls.js";
 import { formatDay } from "./programme-days.js";
@@ -38,7 +38,7 @@ function sourceOf({ showing, hall }) {
     const isRemembered = hall?.remembered_bands?.includes(showing.band);
     return isRemembered ? messages.rememberedBand(showing.band) : messages.namedBand(showing.band);
   }
-  if (hall?.isDraft && showing.prices) return sources.later;
+  if (laterStandard(showing, hall)) return sources.later;
   if (!hall || hall.isDraft) return hall?.origin ? messages.standardOf(hall.origin) : sources.draft;
 
   const own = pricesOf(showing, hall);
@@ -64,8 +64,8 @@ const item = (parts, note) => html("li", {}, html("span", {}, parts.join(" · ")
 /** @param {PricedLine[]} lines */
 function priceLists(lines) {
   // Formatting amounts is slow, so it is done once for all showings of a hall that are priced alike.
-  const alike = groupBy(lines, ({ showing: { plan, venue, band, prices } }) =>
-    JSON.stringify([plan, venue, band, prices]),
+  const alike = groupBy(lines, ({ showing, hall }) =>
+    JSON.stringify([showing.plan, showing.venue, showing.band, laterStandard(showing, hall) ?? showing.prices]),
   );
   const lists = [...alike.values()].map(({ 0: line, length: count }) => ({
     amounts: allAmounts(pricesOf(line.showing, line.hall)),

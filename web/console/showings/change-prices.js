@@ -95,23 +95,41 @@ export function priceChange(shell, showing, plan, types, ownHall) {
   firstDayField.hidden = true;
   const showings = () => (applyToHall.checked ? showingsInHall() : [showing]);
   const hallCount = units.showings(showingsInHall().length);
-  const editor = html(
-    "div",
-    { class: "fields" },
-    !currencyOf(currentPrices) && field(messages.currency, currencySelect),
-    categories.map((category) =>
-      field(
-        `${category} ${currencyOf(currentPrices) && `(${currencyOf(currentPrices)})`}`,
-        amountInput(amounts, category, { "data-category": category }),
+  const editor = html("div", { class: "fields" });
+  const showEditor = () =>
+    editor.replaceChildren(
+      currencyOf(currentPrices) ? "" : field(messages.currency, currencySelect),
+      ...categories.map((category) =>
+        field(
+          `${category} ${currencyOf(currentPrices) && `(${currencyOf(currentPrices)})`}`,
+          amountInput(amounts, category, { "data-category": category }),
+        ),
       ),
-    ),
-    typesEditor(types, categories, plan.ticket_types.length > 0),
-  );
+      typesEditor(types, categories, plan.ticket_types.length > 0),
+    );
+  showEditor();
+
+  /** A new standard starts from the old one, and not from this showing's band. What staff have typed stays. */
+  function proposePrices() {
+    const standard = withOverrides(plan, ownStandard);
+    if (hasStandard || !ownHall || !currencyOf(standard)) return;
+
+    const [shown, wanted] = fromNowOn.checked ? [currentPrices, standard] : [standard, currentPrices];
+    const entered = withOverrides(plan, enteredPrices(showing));
+    if (!hasSameAmounts({ ...entered, seat_prices: {} }, { ...shown, seat_prices: {} })) return;
+
+    amounts.clear();
+    for (const [category, text] of amountTexts(wanted.category_prices)) amounts.set(category, text);
+    types.splice(0, types.length, ...editableTypes(wanted.ticket_types));
+    showEditor();
+  }
+
   // A new standard goes by each showing's basis, so it cannot be combined with a choice of showings.
   for (const checkbox of [applyToHall, fromNowOn, resetCheckbox])
     checkbox.addEventListener("input", () => {
       const excluded = checkbox === fromNowOn ? [applyToHall, resetCheckbox] : [fromNowOn];
       if (checkbox.checked) for (const other of excluded) other.checked = false;
+      if (fromNowOn.checked === firstDayField.hidden) proposePrices();
       editor.hidden = resetCheckbox.checked;
       firstDayField.hidden = !fromNowOn.checked;
       firstDay.disabled = firstDayField.hidden;
@@ -146,8 +164,7 @@ export function priceChange(shell, showing, plan, types, ownHall) {
   /** A showing's price overrides. They include only what differs from the plan, so that the other prices follow if the
    * plan is replaced later.
    * @param {Showing} target @returns {import("../prices/fares.js").Prices} */
-  function pricesFor(target) {
-    if (resetCheckbox.checked) return ownStandard;
+  function enteredPrices(target) {
     const differing = Object.entries(parsePrices(amounts, currency())).filter(
       ([category, { amount }]) => amount !== plan.category_prices[category]?.amount,
     );
@@ -158,6 +175,9 @@ export function priceChange(shell, showing, plan, types, ownHall) {
       ticket_types: JSON.stringify(edited) === JSON.stringify(planned) ? [] : edited,
     };
   }
+
+  /** @param {Showing} target */
+  const pricesFor = (target) => (resetCheckbox.checked ? ownStandard : enteredPrices(target));
 
   /** Returns a change for each hall with a chosen showing. @returns {Promise<PriceChange[]>} */
   async function showingChanges() {
@@ -204,7 +224,12 @@ export function priceChange(shell, showing, plan, types, ownHall) {
     const { typed } = bandChoice;
     const changes = await (from ? standardChanges(from) : showingChanges());
     const requests = await planPriceChanges(shell, opening, changes);
-    if (requests.length === 0) return shell.tell(messages.nothingChanged, true);
+    const standards = from ? changes.map((change) => asStandardChange(change, from)) : [];
+    if (requests.length === 0) {
+      // Saving a rise again is the way to reach the openings that it left behind.
+      if (!(await offerToOtherOpenings(shell, opening, standards, typed))) shell.tell(messages.nothingChanged, true);
+      return;
+    }
 
     const { length: count } = plannedShowings(requests).change;
     if (from && !(await confirmStandards(changes, from, count))) return;
@@ -213,7 +238,6 @@ export function priceChange(shell, showing, plan, types, ownHall) {
     if (!(await sendRequests(shell, opening.opening, requests, done, reason)) || !from) return;
 
     await rememberChangedBands(opening.opening, changes);
-    const standards = changes.map((change) => asStandardChange(change, from));
     await offerToOtherOpenings(shell, opening, standards, typed);
   }
 

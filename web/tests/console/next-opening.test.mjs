@@ -86,17 +86,40 @@ test("the next opening has the last one's halls, rules, prices and blocked seats
   await assertAccessibleFullPage(page, "next-opening-warnings", PHONE_WIDTH);
   await page.click("[name=extend-sale]");
   await page.waitForSelector("[data-warning=after-sale-end]", { state: "detached" });
-  await applySchedule(page);
-  await goToStep(page, "publish");
   await waitForText(page, "[data-summary=prices]", /₩15,000.*1 showing.*₩16,000.*from a later day · 1 showing/);
+  await applySchedule(page);
+  await goToStep(page, "prices");
+  await page.fill("[data-hall] [name=amount]", "15500");
+  await waitForText(page, ".steps", "Choose which standard prices apply");
+  await page.click("[name=keep-later-prices]");
+  await goToStep(page, "publish");
+  await waitForText(page, "[data-summary=prices]", /₩15,500.*1 showing.*₩16,000.*from a later day · 1 showing/);
   await assertAccessibleFullPage(page, "next-opening-publish");
   await page.click("[name=publish]");
   const priceOf = async (/** @type {string} */ showing) =>
     (await pollOpening(service, "second", `/showings/${showing}`)).effective_prices.category_prices.All;
-  assert.deepEqual([await priceOf("hall-0617-1900"), await priceOf("hall-0618-1900")], [krw(15_000), krw(16_000)]);
+  assert.deepEqual([await priceOf("hall-0617-1900"), await priceOf("hall-0618-1900")], [krw(15_500), krw(16_000)]);
   assert.deepEqual(await hallBlocks(service, "second"), ["lasting G8 broken"]);
   const policyOf = async (/** @type {string} */ opening) => (await pollOpening(service, opening, "/policy")).policy;
   assert.deepEqual(await policyOf("second"), await policyOf(last));
+
+  // A week that is wholly after the rise.
+  await page.click("dialog:has([name=link]) [value=no]");
+  await startNext(page, "third", true);
+  await chooseSchedule(page, [24]);
+  await applySchedule(page);
+  /** @returns {Promise<number>} */
+  const total = async () => Number(/₩([\d,]+)/.exec(await page.innerText(".steps"))?.[1].replaceAll(",", ""));
+  const seats = (await total()) / 16_000;
+  await goToStep(page, "prices");
+  await page.click("[name=edit-later-prices]");
+  assert.equal(await page.inputValue("[data-hall] [name=amount]"), "16000");
+  await page.fill("[data-hall] [name=amount]", "18000");
+  assert.equal(await total(), seats * 18_000);
+  await goToStep(page, "publish");
+  await publish(page);
+  const third = await pollOpening(service, "third", "/showings/hall-0624-1900");
+  assert.deepEqual(third.effective_prices.category_prices.All, krw(18_000));
   await closeContexts(context);
 });
 
@@ -171,9 +194,10 @@ test("switching language keeps what was entered into a showing's forms", async (
 });
 
 /** @param {Page} page @param {string} id */
-async function startNext(page, id) {
+async function startNext(page, id, hasBlockedSeats = false) {
   await goToScreen(page, "programme");
   await page.click("[name=next-opening]");
+  if (hasBlockedSeats) await confirmDialog(page);
   await page.fill("#new-opening [name=id]", id);
   await goToStep(page, "when");
   await page.fill("[name=opens]", `${NEXT_YEAR}-06-01T10:00`);

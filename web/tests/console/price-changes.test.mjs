@@ -66,7 +66,7 @@ test("a rise starts on its first day, can raise the bands, and is undone without
 
   const context = await newContext(browser, DESKTOP);
   const query = { screen: "change", opening: "mokpo-w1", showing: "monday", kind: "prices" };
-  const page = await openConsole(context, service, query);
+  let page = await openConsole(context, service, query);
   await describeRise(page, 15_000, "shift");
   assert.equal(await page.inputValue("[name=first-day]"), dayInSeoul(5));
   await waitForText(page, ".follows", "Band “Weekend”: Standard ₩15,000 → ₩16,000");
@@ -74,6 +74,18 @@ test("a rise starts on its first day, can raise the bands, and is undone without
   await page.click("[name=change]");
   await waitForText(page, "dialog", /₩14,000 → ₩15,000.*Weekend.*2 showings/);
   await confirmDialog(page);
+  await page.click("dialog:has([name=other-opening]) [value=yes]");
+  await page.click("dialog:has([name=other-opening]:invalid) [value=no]");
+  await page.close();
+
+  // The same rise again, from a showing in a band.
+  await pollOpening(service, "mokpo-w1", "/halls", ({ halls }) => halls[0].standard.later?.length > 0);
+  page = await openConsole(context, service, { ...query, showing: "saturday" });
+  await page.check("[name=from-now-on]");
+  assert.equal(await page.inputValue("[name=amount]"), "15000", "the standard is proposed, and not the band");
+  await page.fill("[name=first-day]", dayInSeoul(5));
+  await page.selectOption("[name=band-change]", "shift");
+  await page.click("[name=change]");
   await page.check("[name=other-opening][value=mokpo-w2]");
   await confirmDialog(page);
   await waitForText(page, "#answer", "mokpo-w2");

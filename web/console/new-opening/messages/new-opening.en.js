@@ -227,4 +227,15 @@ export const en = {
   sharesHall: "Shares the hall: another opening may sell the seats that are not for sale here, at the same time",
   /** @param {string} hall @param {string} day @param {string} prices */
   laterPrices: (hall, day, prices) => `${hall} has other standard prices from ${day}: ${prices}`,
+  laterPricesForAll: "All of this draft’s showings are from that day, so the standard prices below apply to none.",
+  /** @param {string} showings */
+  laterPricesFor: (showings) => `From that day, the standard prices below do not apply (${showings}).`,
+  editLaterPrices: "Edit the prices from that day",
+  keepLaterPrices: "Use the prices below only before that day",
+  removeLaterPrices: "Use the prices below from that day too",
+  /** @param {string} hall */
+  laterPricesUndecided: (hall) => `Choose which standard prices apply in ${hall}`,
+  /** @param {string} hall @param {string} band */
+  bandAcrossChange: (hall, band) =>
+    `${hall}: the band “${band}” costs the same before and after the standard prices change. If it should not, give the showings on one side another band.`,
 };

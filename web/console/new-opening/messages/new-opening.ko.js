@@ -190,4 +190,12 @@ export const ko = {
   decideChanges: "아직 공개하지 않았습니다. 이전 티켓 오픈에 관한 경고를 먼저 확인하세요.",
   sharesHall: "상영관 공유: 여기에서 판매하지 않는 좌석을 같은 시각에 다른 티켓 오픈이 판매할 수 있음",
   laterPrices: (hall, day, prices) => `${hall}의 ${day} 이후 일반 가격: ${prices}`,
+  laterPricesForAll: "이 초안의 회차는 모두 그날 이후여서 아래 일반 가격은 어느 회차에도 적용되지 않습니다.",
+  laterPricesFor: (showings) => `그날부터는 아래 일반 가격이 적용되지 않습니다(${showings}).`,
+  editLaterPrices: "그날부터의 가격 수정",
+  keepLaterPrices: "아래 가격은 그 전날까지만 적용",
+  removeLaterPrices: "그날 이후에도 아래 가격 적용",
+  laterPricesUndecided: (hall) => `${hall}에 적용할 일반 가격을 선택하세요`,
+  bandAcrossChange: (hall, band) =>
+    `${hall}: 일반 가격이 바뀌기 전과 후에 ${band} 요금대의 가격이 같습니다. 달라야 한다면 한쪽 회차에 다른 요금대를 지정하세요.`,
 };

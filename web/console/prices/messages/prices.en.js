@@ -27,6 +27,7 @@ export const en = {
   otherOpeningsTitle: "Change other openings too?",
   otherOpeningsHint:
     "Ticked halls get the new prices, also in their upcoming showings. The others go on selling at the old prices.",
+  tickOpening: "Tick the halls to change, or choose “Leave them as they are”.",
   leaveOtherOpenings: "Leave them as they are",
   changeOtherOpenings: "Change the ticked halls",
   /** @param {string} opening */

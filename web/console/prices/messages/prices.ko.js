@@ -24,6 +24,7 @@ export const ko = {
   otherOpeningsTitle: "다른 티켓 오픈도 바꿀까요?",
   otherOpeningsHint:
     "선택한 상영관은 남은 회차까지 새 가격으로 바꿉니다. 선택하지 않은 곳은 이전 가격으로 계속 판매합니다.",
+  tickOpening: "바꿀 상영관을 선택하거나 “그대로 두기”를 누르세요.",
   leaveOtherOpenings: "그대로 두기",
   changeOtherOpenings: "선택한 상영관 변경",
   otherOpeningChanged: (opening) => `${opening}의 가격도 바꿨습니다.`,

@@ -117,7 +117,7 @@ export const en = {
   afterSaleEnd: (showings) => `The sale ends before ${showings}. Once it has ended, it cannot be extended.`,
   /** @param {string} band @param {string} showings */
   outdatedBand: (band, showings) =>
-    `Prices have changed since this browser saved the band “${band}”. Check it under “Prices” for ${showings}.`,
+    `The prices of the band “${band}” were set under other standard prices than those of ${showings}.`,
   /** @param {string} showings */
   lowerPrices: (showings) => `Prices would fall below the hall’s standard ones in ${showings}.`,
   /** @param {string} showings */
@@ -190,7 +190,7 @@ export const en = {
     "mixed-standards": "Give all these halls the same prices",
     "outdated-table": "Keep the halls’ standard prices",
     "mistyped-band": "These are two different bands",
-    "outdated-band": "Use the band’s earlier prices",
+    "outdated-band": "Sell at the band’s prices as shown",
     "lower-prices": "Sell at the lower prices",
     "uncertain-prices": "Sell at the standard prices",
   },

@@ -103,7 +103,7 @@ export const ko = {
 
   afterSaleEnd: (showings) => `${showings}보다 판매가 먼저 끝납니다. 끝난 판매는 연장할 수 없습니다.`,
   outdatedBand: (band, showings) =>
-    `이 브라우저에 ${band} 요금대를 저장한 뒤 가격이 바뀌었습니다. ${showings}에 적용하기 전에 “가격”에서 확인하세요.`,
+    `${band} 요금대의 가격은 ${showings}의 일반 가격과 다른 일반 가격을 기준으로 정한 것입니다.`,
   lowerPrices: (showings) => `${showings}의 가격이 상영관의 일반 가격보다 낮습니다.`,
   omittedDay: (showings) =>
     `파일에 해당 상영관과 날짜의 줄이 없어 ${showings}를 그대로 둡니다. 상영하지 않는 회차는 직접 취소하거나 삭제하세요.`,
@@ -163,7 +163,7 @@ export const ko = {
     "mixed-standards": "이 상영관들에 모두 같은 가격 적용",
     "outdated-table": "상영관의 일반 가격 유지",
     "mistyped-band": "서로 다른 요금대가 맞음",
-    "outdated-band": "요금대의 이전 가격 적용",
+    "outdated-band": "표시된 요금대 가격으로 판매",
     "lower-prices": "더 낮은 가격으로 판매",
     "uncertain-prices": "일반 가격으로 판매",
   },
