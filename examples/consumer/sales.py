@@ -48,12 +48,12 @@ def read_topic(brokers: str, topic: str) -> Iterator[Event]:
 
 
 def relevant_events(events: Iterable[Event]) -> Iterable[Event]:
-    """Drops repeated ids, and the events that a restore has withdrawn."""
+    """Drops repeated ids, rehearsals, and the events that a restore has withdrawn."""
     by_id: dict[str, Event] = {}
     for event in events:
         if event["type"] == "event.withdrawn":
             by_id.pop(event["data"]["event"]["id"], None)
-        elif event["type"] in BOOKING_TYPES | SETUP_TYPES:
+        elif event["type"] in BOOKING_TYPES | SETUP_TYPES and not event["data"]["rehearsal"]:
             by_id.setdefault(event["id"], event)
     return by_id.values()
 
