@@ -10,6 +10,7 @@ use usher_events::event::Event;
 use usher_events::ids::Ticket;
 use usher_events::ledger::{self, Cause, Entry};
 use usher_events::plan::{Names, Plan, Showing};
+use usher_events::prices::MAX_AMOUNT;
 use usher_events::{queue_events, sale_events, writer_events};
 use usher_outbound::database::Database;
 use uuid::Uuid;
@@ -285,8 +286,10 @@ async fn insert_plan_seats(
         rows.push(place.row_label.unwrap_or(place.row));
         numbers.push(place.seat_label.unwrap_or(place.number));
         categories.push(place.category);
-        amounts.push(place.price.as_ref().map(|price| to_bigint(price.amount)));
-        currencies.push(place.price.map(|price| price.currency));
+        // The first releases accepted any price. One that could overflow a view's sums counts as unknown.
+        let price = place.price.filter(|price| price.amount <= MAX_AMOUNT);
+        amounts.push(price.as_ref().map(|price| to_bigint(price.amount)));
+        currencies.push(price.map(|price| price.currency));
     }
 
     let insert = sqlx::query(
