@@ -175,6 +175,8 @@ pub struct Auth {
     #[garde(skip)]
     pub operator_key: SecretString,
     #[garde(skip)]
+    pub print_generated_key: bool,
+    #[garde(skip)]
     pub merchant_key: SecretString,
     #[garde(custom(errors::validate_api_keys))]
     pub keys: Vec<usher_http::auth::KeyConfig>,
