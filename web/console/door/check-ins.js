@@ -447,7 +447,8 @@ export class CheckInRegister {
     if (verificationKeys) list.verificationKeys = verificationKeys;
     list.listedAt = this.client.now();
     // A stadium's list is too large to write every few seconds.
-    if (isWhole || kept.length > 0 || stored !== JSON.stringify([list.types, list.verificationKeys])) await list.save();
+    const hasChanged = isWhole || kept.length > 0 || stored !== JSON.stringify([list.types, list.verificationKeys]);
+    if (hasChanged || list.isDeleted) await list.save();
 
     // Nothing waits for the plan, which is large for a stadium.
     void this.#loadSeatKinds().catch(ignoreApiError);

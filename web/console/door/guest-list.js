@@ -1,6 +1,7 @@
 // @ts-check
 // The door's copy of one showing's bookings. It is stored for offline use, and shared between this browser's tabs.
 
+import { LIST_PREFIX, storeCopy } from "./door-storage.js";
 import { SharedRecord, deleteStored, listStored } from "../shell/storage.js";
 
 /**
@@ -19,7 +20,6 @@ import { SharedRecord, deleteStored, listStored } from "../shell/storage.js";
  * @property {number} [seenAt] When this device learned the booking's state. Of two tabs' copies, the later one wins.
  */
 
-const KEY_PREFIX = "door/";
 const RETENTION_MS = 14 * 86_400_000;
 /** The format version of stored lists. A list with another version is downloaded again. */
 const FORMAT_VERSION = 2;
@@ -29,7 +29,7 @@ export const normalizeReference = (reference) => reference.replace(/[\s-]/g, "")
 
 /** @param {number} now */
 export async function deleteOutdatedLists(now) {
-  for (const list of await listStored(KEY_PREFIX))
+  for (const list of await listStored(LIST_PREFIX))
     if (list.version !== FORMAT_VERSION || list.listedAt < now - RETENTION_MS) await deleteStored(list.name);
 }
 
@@ -50,11 +50,16 @@ export class GuestList {
 
   /** @param {string} opening @param {string} showing */
   constructor(opening, showing) {
-    this.#record = new SharedRecord(`${KEY_PREFIX}${opening}/${showing}`);
+    this.#record = new SharedRecord(`${LIST_PREFIX}${opening}/${showing}`);
   }
 
   get all() {
     return [...this.#bookings.values()];
+  }
+
+  /** Whether the stored list is gone, for example because another tab has signed out. */
+  get isDeleted() {
+    return this.#record.isDeleted;
   }
 
   /** @param {string} reference */
@@ -87,7 +92,6 @@ export class GuestList {
     if (this.#record.isChangedElsewhere) this.#merge(await this.#record.read().catch((error) => reportError(error)));
   }
 
-  /** Saves the list. A failure is only logged, so that a phone with full storage can still check tickets. */
   async save() {
     await this.followOtherTabs();
     const { types, kinds, listedAt, verificationKeys: keys } = this;
@@ -100,7 +104,7 @@ export class GuestList {
       kinds,
       listedAt,
     };
-    await this.#record.write(list).catch((error) => reportError(error));
+    await storeCopy(this.#record, list);
   }
 
   /** @param {{version: number, guests: Map<string, DoorBooking>, keys: JsonWebKey[], types: GuestList["types"], kinds?: GuestList["kinds"], listedAt: number}} [stored] */

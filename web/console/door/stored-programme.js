@@ -1,6 +1,7 @@
 // @ts-check
 // The venue's current openings, stored on this device so that an offline door can still name a ticket's showing.
 
+import { PROGRAMME_PREFIX, storeCopy } from "./door-storage.js";
 import { SharedRecord } from "../shell/storage.js";
 
 /**
@@ -16,7 +17,7 @@ export class StoredProgramme {
   /** @param {Shell} shell */
   constructor(shell) {
     this.#shell = shell;
-    this.#record = new SharedRecord(`door-openings/${shell.me.prefixes}`);
+    this.#record = new SharedRecord(`${PROGRAMME_PREFIX}${shell.me.prefixes}`);
   }
 
   /** Returns the stored openings. Those that have not loaded yet start from their copies. */
@@ -31,13 +32,13 @@ export class StoredProgramme {
     });
   }
 
-  /** Replaces the stored openings, if they have changed. @param {OpeningClient[]} openings */
+  /** Replaces the stored openings, if they have changed or were deleted. @param {OpeningClient[]} openings */
   async save(openings) {
     const versions = JSON.stringify(openings.map(({ status: it }) => [it.opening, it.showings_version, it.rules]));
-    if (versions === this.#storedVersions) return;
+    if (versions === this.#storedVersions && !this.#record.isDeleted) return;
     this.#storedVersions = versions;
 
     const copies = openings.map(({ status, allShowings }) => ({ status, showings: allShowings }));
-    await this.#record.write(copies).catch((error) => reportError(error));
+    await storeCopy(this.#record, copies);
   }
 }

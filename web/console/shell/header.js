@@ -1,6 +1,7 @@
 // @ts-check
 // The console's header: the opening selector, and links to the screens that the key may access.
 
+import { closeDoorStorage } from "../door/door-storage.js";
 import { showFansLink } from "./links.js";
 import { button, byId, html, redraw } from "../widgets/markup.js";
 import { doorSession } from "./saved-settings.js";
@@ -37,8 +38,9 @@ function navigationTarget(shell, name, { unlisted, isBackOffice }) {
   return (name === "programme" && shell.list.nearest(name)) || null;
 }
 
-function signOut() {
+async function signOut() {
   doorSession.forget();
+  await closeDoorStorage();
   location.reload();
 }
 

@@ -3,6 +3,7 @@
 
 import { ApiError, errorMessage } from "./api-client.js";
 import { DeviceVenue } from "./device-venue.js";
+import { closeDoorStorage } from "../door/door-storage.js";
 import { renderFooter } from "./footer.js";
 import { KeyRights } from "./key-rights.js";
 import { renderBanner } from "./status-banner.js";
@@ -55,6 +56,7 @@ export class Shell {
    * @type {{mounted: import("../screens.js").Mounted | null, looking: Promise<void>, isVenueOnly?: boolean}} */
   #activeScreen = { mounted: null, looking: Promise.resolve() };
   #doorStatus = new Poll(this.activity, { idleMs: DOOR_STATUS_EVERY_MS });
+  #wasKeyRefused = false;
 
   /** @param {import("./api-client.js").ApiClient} api @param {{name: string, role: string, may: string[], prefixes: string[]}} me */
   constructor(api, me) {
@@ -361,7 +363,13 @@ export class Shell {
   #reportErrors(errors) {
     errors.filter((error) => !(error instanceof ApiError)).forEach((error) => reportError(error));
     const apiError = errors.find((error) => error instanceof ApiError);
-    if (apiError?.status === 401) doorSession.forget();
+    // Only once, because another tab with a valid key stores its lists again.
+    if (!this.#wasKeyRefused && errors.some((error) => error instanceof ApiError && error.status === 401)) {
+      this.#wasKeyRefused = true;
+      doorSession.forget();
+      void closeDoorStorage();
+    }
+
     // The door screen works offline and shows its own network status.
     const isExpected = this.screen === "door" && this.isLoaded && apiError?.status === 0;
     showNotice("trouble", apiError && !isExpected ? errorMessage(apiError) : "");

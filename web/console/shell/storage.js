@@ -59,14 +59,28 @@ export function deleteStored(name) {
   return inTransaction("readwrite", (store) => store.delete(name));
 }
 
+/** @param {string} prefix */
+const startingWith = (prefix) => IDBKeyRange.bound(prefix, `${prefix}\uffff`);
+
 /** All stored values whose keys start with `prefix`. @param {string} prefix @returns {Promise<any[]>} */
-export const listStored = (prefix) =>
-  inTransaction("readonly", (store) => store.getAll(IDBKeyRange.bound(prefix, `${prefix}\uffff`)));
+export const listStored = (prefix) => inTransaction("readonly", (store) => store.getAll(startingWith(prefix)));
+
+/** Deletes all values whose keys start with `prefix`, including those that are being written. @param {string} prefix */
+export async function deleteAllStored(prefix) {
+  /** @type {string[]} */
+  const names = await inTransaction("readwrite", (store) => {
+    const keys = store.getAllKeys(startingWith(prefix));
+    store.delete(startingWith(prefix));
+    return keys;
+  });
+  for (const name of names) setRevision(name, null);
+}
 
 /** A stored value that several tabs may have open. Check `isChangedElsewhere` before overwriting it. */
 export class SharedRecord {
   /** The revision that this tab last read or wrote. @type {string | null} */
   #revision = null;
+  #hasWrittenRevision = false;
 
   /** @param {string} name */
   constructor(name) {
@@ -76,6 +90,11 @@ export class SharedRecord {
   /** Whether another tab has written or deleted the value since this one last read or wrote it. */
   get isChangedElsewhere() {
     return revisionOf(this.name) !== this.#revision;
+  }
+
+  /** Whether the value has been deleted since this tab wrote it. */
+  get isDeleted() {
+    return this.#hasWrittenRevision && revisionOf(this.name) === null;
   }
 
   read() {
@@ -89,5 +108,6 @@ export class SharedRecord {
     // Publish the revision only now, or another tab could read the old value under the new revision.
     setRevision(this.name, uuid());
     this.#revision = revisionOf(this.name);
+    this.#hasWrittenRevision = this.#revision !== null;
   }
 }
