@@ -8,6 +8,11 @@ variable "target_group" {
   type        = string
 }
 
+variable "audit_log_group" {
+  description = "The name of the log group of `usher audit watch`."
+  type        = string
+}
+
 variable "agents" {
   description = "The name and ARN of the ECS cluster whose tasks run Datadog's agent. Null: no Datadog."
   type        = object({ cluster = string, cluster_arn = string })

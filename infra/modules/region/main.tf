@@ -173,6 +173,8 @@ module "monitor" {
   agents       = var.datadog == null ? null : { cluster = module.services.cluster, cluster_arn = module.services.cluster_arn }
   alarm_topics = [module.alarms.topic]
   key_arn      = module.key.arn
+
+  audit_log_group = module.services.log_groups.watch
 }
 
 module "services" {

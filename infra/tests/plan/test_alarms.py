@@ -126,6 +126,23 @@ def test_every_alarm_mails_within_five_minutes_and_again_when_it_ends(name: str,
     assert errors["metric_transformation"][0]["name"] in {it.values["metric_name"] for it in tf_state.all(it.type)}
 
 
+def test_without_datadog_a_logged_rule_violation_raises_an_alarm() -> None:
+    tf_state = root("dev")
+    found = tf_state.within("module.monitor").one("aws_cloudwatch_log_metric_filter")
+    logs = dict(tf_state.containers())["watch"]["logConfiguration"]["options"]
+    assert found["log_group_name"] == logs["awslogs-group"]
+    # The pattern is one quoted phrase, with which the log line begins.
+    assert f'"{json.loads(found["pattern"])}: ' in (INFRA.parent / "tools/audit-cli/src/watch.rs").read_text()
+
+    [metric] = found["metric_transformation"]
+    alarm = tf_state.by("alarm_name", "aws_cloudwatch_metric_alarm")["usher-dev-rule-broken"]
+    assert (alarm["namespace"], alarm["metric_name"]) == (metric["namespace"], metric["name"])
+    assert (alarm["statistic"], alarm["comparison_operator"], alarm["threshold"]) == ("Sum", "GreaterThanThreshold", 0)
+    assert (alarm["evaluation_periods"], alarm["treat_missing_data"]) == (1, "notBreaching")
+    assert alarm["alarm_actions"] == [tf_state.within("module.alarms").one("aws_sns_topic")["arn"]]
+    assert "rule-broken" not in alarms(), "with Datadog, the log group has no such lines"
+
+
 def test_the_rollback_alarm_is_the_error_rate_of_commands_and_queries() -> None:
     alarm = alarms()["failed-requests"]
     queries = {it["id"]: it for it in alarm["metric_query"]}
