@@ -47,7 +47,7 @@ pub use names::{NamedHall, SeatNames};
 pub use record::{BookingEdit, BookingView, CheckIn, UnfinishedExchange};
 pub use refund::{Refund, RefundState, RefundView, Repayment};
 pub(crate) use seat_history::MAX_SEAT_HISTORY_ENTRIES;
-pub use seat_history::SeatHistoryEntry;
+pub use seat_history::{BlockReasonReader, SeatHistoryEntry};
 pub(crate) use staff_actions::MAX_STAFF_ACTIONS;
 pub use staff_actions::StaffAction;
 
@@ -153,8 +153,6 @@ pub struct GuestCounts {
 /// The parts of an active booking from which sales figures are computed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BookedSeats {
-    /// The showing that the seats belong to.
-    pub showing: ShowingId,
     /// The queue ticket of the visitor, the house or the sales channel that booked.
     pub ticket: Ticket,
     /// The seats that are still booked.
@@ -167,6 +165,20 @@ pub struct BookedSeats {
     pub booked_at: Option<Timestamp>,
     /// See [`BookingView::paid_at`].
     pub paid_at: Option<Timestamp>,
+}
+
+/// A showing's seats and bookings at one moment.
+#[derive(Debug, Clone)]
+pub struct ShowingStock {
+    /// The plan that the seats belong to.
+    pub plan: PlanName,
+    pub is_cancelled: bool,
+    /// The seats that are not booked and may differ from the plan's initial state. `None` if no seat is held or blocked, as
+    /// in most showings of a long programme.
+    pub unbooked_changes: Option<Vec<SeatView>>,
+    /// The active bookings, in arbitrary order.
+    pub bookings: Vec<BookedSeats>,
+    pub guests: GuestCounts,
 }
 
 /// The outcome of a payment for a hold: a booking or a refund.
@@ -346,13 +358,13 @@ pub trait BookingReader: Send + Sync + 'static {
         from: Offset,
     ) -> Result<AsOf<BTreeMap<ShowingId, GuestCounts>>, ViewError>;
 
-    /// Returns the active bookings of `showings`, in arbitrary order.
-    async fn booked_seats(
+    /// Returns the seats and bookings of those `showings` that exist, all from one moment.
+    async fn showing_stock(
         &self,
         opening: &OpeningId,
         partition: Partition,
         showings: &[ShowingId],
-    ) -> Result<AsOf<Vec<BookedSeats>>, ViewError>;
+    ) -> Result<AsOf<BTreeMap<ShowingId, ShowingStock>>, ViewError>;
 
     /// Returns a seat's latest `MAX_SEAT_HISTORY_ENTRIES` state changes since its showing's seats were last
     /// reset, oldest first.
@@ -401,7 +413,7 @@ pub trait BookingReader: Send + Sync + 'static {
 
 /// Read access to what staff stated about halls, which the booking view records.
 #[async_trait]
-pub trait HallHistoryReader: Send + Sync + 'static {
+pub trait HallHistoryReader: BlockReasonReader {
     /// Returns an opening's history, which is empty for an unknown opening.
     async fn hall_history(
         &self,

@@ -29,9 +29,9 @@ use usher_log::record::Offset;
 use self::bookings::Bookings;
 use self::shared_plans::PlanCache;
 use super::{
-    BookedSeats, BookingFilter, BookingReader, BookingView, Change, GuestCounts, HallHistoryReader,
-    HoldFilter, HoldView, RefundFilter, RefundView, SeatChanges, SeatCounts, SeatHistoryEntry, SeatMap,
-    SettlementView, StaffAction,
+    BookingFilter, BookingReader, BookingView, Change, GuestCounts, HallHistoryReader, HoldFilter, HoldView,
+    RefundFilter, RefundView, SeatChanges, SeatCounts, SeatHistoryEntry, SeatMap, SettlementView,
+    ShowingStock, StaffAction,
 };
 use crate::memory_store::{MemoryView, PartitionState};
 use crate::page::{Page, Paging};
@@ -277,13 +277,15 @@ impl BookingReader for MemoryBookings {
         self.read_opening(opening, partition, read).await
     }
 
-    async fn booked_seats(
+    async fn showing_stock(
         &self,
         opening: &OpeningId,
         partition: Partition,
         showings: &[ShowingId],
-    ) -> Result<AsOf<Vec<BookedSeats>>, ViewError> {
-        let read = |all: Option<&Bookings>| all.map(|all| all.booked_seats(showings)).unwrap_or_default();
+    ) -> Result<AsOf<BTreeMap<ShowingId, ShowingStock>>, ViewError> {
+        let read = |all: Option<&Bookings>| {
+            showings.iter().filter_map(|showing| Some((showing.clone(), all?.stock_of(showing)?))).collect()
+        };
         self.read_opening(opening, partition, read).await
     }
 

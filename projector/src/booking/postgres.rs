@@ -9,6 +9,7 @@ mod lists;
 mod purchases;
 mod read;
 mod seats;
+mod showing_stock;
 mod showings;
 mod shown_names;
 mod write;

@@ -89,7 +89,7 @@ impl ShowingSales {
         let tickets = TicketTotals::of([&count.tickets]);
         Self {
             showing: info.showing.clone(),
-            cancelled: info.cancelled,
+            cancelled: count.is_cancelled,
             total: SalesTotal { figures, door: DoorFigures::default().add_guest_counts(&guests) },
             categories: count.categories.clone(),
             box_office: tickets.figures.box_office,
@@ -215,11 +215,12 @@ impl QueryState {
 
         let mut unchanged = HashMap::new();
         if let Some(previous) = previous.as_ref().filter(|_| hall_changes.position >= listed.position) {
-            // Reuse the previous counts of unchanged showings. Compare the number of unpaid bookings too, because a
-            // payment at the venue changes the figures without changing a seat.
+            // Reuse the previous counts of unchanged showings. Compare their guests too: those were read at another
+            // moment, and a payment at the venue changes the figures without changing a seat.
+            let sold = |guests: &GuestCounts| (guests.bookings, guests.seats, guests.unpaid);
             let same = previous.value.showings.iter().filter(|old| {
                 hall_changes.value.are_seats_unchanged_since(&old.showing, previous.position)
-                    && guests.get(&old.showing).map_or(0, |guests| guests.unpaid) == old.guests.unpaid
+                    && guests.get(&old.showing).map(sold).unwrap_or_default() == sold(&old.guests)
             });
             unchanged.extend(same.map(|old| (&old.showing, old)));
         }
@@ -235,7 +236,7 @@ impl QueryState {
 
         let mut counts: HashMap<_, _> =
             unchanged.into_values().map(|old| (old.showing.clone(), Arc::clone(&old.count))).collect();
-        counts.extend(self.count_showings(opening, &stale, &guests).await?);
+        counts.extend(self.count_showings(opening, &stale, &mut guests).await?);
 
         let showing_sales = |info: Arc<Showing>| {
             let count = counts.remove(&info.showing).unwrap_or_default();

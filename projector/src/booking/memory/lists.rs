@@ -1,12 +1,15 @@
 //! Queries that list or count an opening's in-memory bookings.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use usher_events::ids::{RefundId, ShowingId, Ticket};
 use usher_events::ledger;
+use usher_events::states::SeatState;
 use usher_log::record::Offset;
 
-use super::super::{BookedSeats, BookingView, CommonFilter, GuestCounts, HoldView, Refund, RefundView};
+use super::super::{
+    BookedSeats, BookingView, CommonFilter, GuestCounts, HoldView, Refund, RefundView, ShowingStock,
+};
 use super::bookings::Bookings;
 
 impl Bookings {
@@ -73,9 +76,18 @@ impl Bookings {
         }
     }
 
-    pub(super) fn booked_seats(&self, showings: &[ShowingId]) -> Vec<BookedSeats> {
+    pub(super) fn stock_of(&self, showing: &ShowingId) -> Option<ShowingStock> {
+        let summary = self.brief.showing_summary(showing)?;
+        let (seats, hall) = self.seats_and_hall(showing)?;
+
+        let states = summary.seat_counts().by_state;
+        let has_held_or_blocked =
+            states.contains_key(&SeatState::Held) || states.contains_key(&SeatState::Blocked);
+        let unbooked_changes = has_held_or_blocked.then(|| {
+            seats.changed_since(hall, 0).into_iter().filter(|seat| seat.state != SeatState::Booked).collect()
+        });
+
         let booked = |booking: &BookingView| BookedSeats {
-            showing: booking.showing.clone(),
             ticket: booking.ticket,
             seats: booking.seats.clone(),
             fares: booking.fares.clone(),
@@ -83,10 +95,15 @@ impl Bookings {
             booked_at: booking.booked_at,
             paid_at: booking.paid_at,
         };
+        let active = self.of_showing(showing, 0).filter(|booking| !booking.seats.is_empty());
 
-        let distinct = BTreeSet::from_iter(showings);
-        let bookings = distinct.into_iter().flat_map(|showing| self.of_showing(showing, 0));
-        bookings.filter(|booking| !booking.seats.is_empty()).map(booked).collect()
+        Some(ShowingStock {
+            plan: summary.showing.plan.clone(),
+            is_cancelled: summary.showing.cancelled,
+            unbooked_changes,
+            bookings: active.map(booked).collect(),
+            guests: count_guests(self.of_showing(showing, 0)),
+        })
     }
 
     /// Counts the guests of each showing in which a booking changed at `from` or later.

@@ -13,8 +13,8 @@ use usher_log::record::Offset;
 use uuid::Uuid;
 
 use super::super::{
-    BookedSeats, BookingFilter, BookingOrder, CommonFilter, GuestCounts, HoldFilter, PaymentFilter,
-    RefundFilter, RefundState, RefundView, Repayment,
+    BookingFilter, BookingOrder, CommonFilter, GuestCounts, HoldFilter, PaymentFilter, RefundFilter,
+    RefundState, RefundView, Repayment,
 };
 use super::bookings::booking_columns;
 use super::read::{former_plan_from_row, json_or_default, method_from_row};
@@ -78,6 +78,7 @@ macro_rules! guest_columns {
          jsonb_path_query_array(COALESCE(jsonb_agg(seats) FILTER (WHERE ticket = $3), '[]'), '$[*][*]')::text AS of_house"
     };
 }
+pub(super) use guest_columns;
 
 /// Builds list queries for one opening and its partition.
 pub(super) struct ListQueries<'a>(pub(super) &'a OpeningId, pub(super) Partition);
@@ -202,18 +203,6 @@ impl<'a> ListQueries<'a> {
         .bind(ignores_case(filter.payment_reference.as_ref()))
     }
 
-    pub(super) fn booked_seats(self, showings: &'a [ShowingId]) -> Query<'a> {
-        let query = with_checkpoint!(
-            "SELECT true AS found, showing, ticket, seats::text AS seats, fares::text AS fares,
-                    is_unpaid(bookings) AS unpaid, booked_at, collected_at
-             FROM bookings WHERE opening = $2 AND NOT cancelled AND showing = ANY($3)"
-        );
-        let showings: Vec<&str> = showings.iter().map(ShowingId::as_str).collect();
-        // Do not cache the statement. Postgres hashes the array of showings only in a query plan made for that array; a
-        // generic plan compares each row with every element.
-        query.bind(self.1.cast_signed()).bind(self.0.as_str()).bind(showings).persistent(false)
-    }
-
     pub(super) fn confirmed_by_visitors(self, bookings: &[BookingId]) -> Query<'a> {
         let query = with_checkpoint!(
             "SELECT true AS found, booking FROM bookings
@@ -277,19 +266,6 @@ pub(super) fn refund_from_row(row: &PgRow) -> Result<RefundView, sqlx::Error> {
         repayment: time("paid_at")?.map(|at| Repayment { at, method, is_taken_over }),
         was_showing_cancelled: row.try_get("showing_cancelled")?,
         changed: from_bigint(row.try_get("changed")?),
-    })
-}
-
-pub(super) fn booked_seats_from_row(row: &PgRow) -> Result<BookedSeats, sqlx::Error> {
-    let time = |column| row.try_get::<Option<i64>, _>(column).map(|at| at.map(Timestamp));
-    Ok(BookedSeats {
-        showing: decode_id(ShowingId::new(row.try_get("showing")?))?,
-        ticket: decode_ticket(row)?,
-        seats: decode_json(row.try_get("seats")?)?,
-        fares: json_or_default(row, "fares")?,
-        unpaid: row.try_get("unpaid")?,
-        booked_at: time("booked_at")?,
-        paid_at: time("collected_at")?,
     })
 }
 

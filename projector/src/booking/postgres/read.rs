@@ -22,13 +22,13 @@ use uuid::Uuid;
 
 use super::super::counts::SeatStateCounts;
 use super::super::{
-    BookedSeats, BookingFilter, BookingOrder, BookingReader, BookingView, GuestCounts, HoldFilter, HoldView,
+    BookingFilter, BookingOrder, BookingReader, BookingView, GuestCounts, HoldFilter, HoldView,
     MAX_SEAT_HISTORY_ENTRIES, MAX_STAFF_ACTIONS, RefundFilter, RefundView, SeatChanges, SeatCounts,
-    SeatHistoryEntry, SeatMap, SeatView, SettlementView, StaffAction,
+    SeatHistoryEntry, SeatMap, SeatView, SettlementView, ShowingStock, StaffAction,
 };
 use super::bookings::{booking_columns, booking_from_row};
 use super::halls::hall_from_row;
-use super::lists::{ListQueries, booked_seats_from_row, guest_counts_from_row, refund_from_row};
+use super::lists::{ListQueries, guest_counts_from_row, refund_from_row};
 use super::{PostgresBookings, purchases};
 use crate::checkpoints::{from_bigint, to_bigint, view_error};
 use crate::page::{Page, Paging};
@@ -355,14 +355,13 @@ impl BookingReader for PostgresBookings {
         decode_rows(rows, |rows| rows.iter().map(guest_counts_from_row).collect())
     }
 
-    async fn booked_seats(
+    async fn showing_stock(
         &self,
         opening: &OpeningId,
         partition: Partition,
         showings: &[ShowingId],
-    ) -> Result<AsOf<Vec<BookedSeats>>, ViewError> {
-        let rows = self.fetch(ListQueries(opening, partition).booked_seats(showings)).await?;
-        decode_rows(rows, |rows| rows.iter().map(booked_seats_from_row).collect())
+    ) -> Result<AsOf<BTreeMap<ShowingId, ShowingStock>>, ViewError> {
+        super::showing_stock::read(&self.checkpoints.pool, opening, partition, showings).await
     }
 
     async fn seat_steps(

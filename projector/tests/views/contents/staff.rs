@@ -165,9 +165,16 @@ pub(crate) async fn query_results(view: &(impl BookingReader + HallHistoryReader
         (&opening(), |name| CommonFilter { seat: seats(&[name]).pop(), ..CommonFilter::default() });
     let mut lines = vec![format!("{:?}", view.guests(opening_id, PARTITION).await.unwrap())];
     for showings in [vec![], vec![matinee_showing()], vec![evening(), matinee_showing()]] {
-        let mut booked = view.booked_seats(opening_id, PARTITION, &showings).await.unwrap().value;
-        booked.sort_by_key(|booking| (booking.showing.clone(), booking.seats.clone()));
-        lines.push(format!("{booked:?}"));
+        for (showing, mut stock) in view.showing_stock(opening_id, PARTITION, &showings).await.unwrap().value
+        {
+            stock.bookings.sort_by_key(|booking| booking.seats.clone());
+            // The stores differ in which of the seats that have their initial state they list.
+            if let Some(seats) = &mut stock.unbooked_changes {
+                seats.retain(|seat| seat.state == usher_events::states::SeatState::Held);
+                seats.sort_by_key(|seat| seat.seat.clone());
+            }
+            lines.push(format!("{showing} {stock:?}"));
+        }
     }
     let common_filters = [
         CommonFilter::default(),

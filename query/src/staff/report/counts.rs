@@ -48,20 +48,25 @@ impl QueryState {
     async fn count_for_report(&self, opening: &OpeningId) -> Result<(ReportCounts, Offset), ViewError> {
         let started_at = Instant::now();
         let course = self.histories.course(opening, self.partition_of(opening)).await?;
-        let due = self.count_refunds(opening, RefundState::Due).await?;
-        let paid = self.count_refunds(opening, RefundState::Paid).await?;
+        // Subtract instead of counting each state, so that a refund that is paid between the reads counts once.
+        let paid = self.count_refunds(opening, Some(RefundState::Paid)).await?;
+        let all = self.count_refunds(opening, None).await?;
 
         let counts = ReportCounts {
             course: course.value,
-            refunds_due: due.value,
+            refunds_due: all.value.saturating_sub(paid.value),
             refunds_paid: paid.value,
             reusable_for: MAX_AGE.min(started_at.elapsed() * REUSE_FACTOR),
         };
-        Ok((counts, course.position.min(due.position)))
+        Ok((counts, course.position.min(paid.position)))
     }
 
-    async fn count_refunds(&self, opening: &OpeningId, state: RefundState) -> Result<AsOf<u64>, ViewError> {
-        let filter = RefundFilter { state: Some(state), ..RefundFilter::default() };
+    async fn count_refunds(
+        &self,
+        opening: &OpeningId,
+        state: Option<RefundState>,
+    ) -> Result<AsOf<u64>, ViewError> {
+        let filter = RefundFilter { state, ..RefundFilter::default() };
         let found =
             self.bookings.refunds(opening, self.partition_of(opening), &filter, Paging::first(1)).await?;
         Ok(found.map(|page| page.total.unwrap_or(0)))

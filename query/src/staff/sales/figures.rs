@@ -65,6 +65,10 @@ impl Figures {
         self
     }
 
+    pub(super) fn block_free_seats(&mut self) {
+        self.blocked += std::mem::take(&mut self.free) + std::mem::take(&mut self.kept);
+    }
+
     fn add_booked_seat(&mut self, price: Option<Money>, by_house: bool, payment: Payment) {
         self.takings.add_seat(price.as_ref(), payment);
         self.booked += 1;
@@ -88,11 +92,11 @@ pub(super) struct CategoryFigures {
 }
 
 /// Counts a showing's seats by category. Seats have their hall's initial state unless they are in `changed` or in one of
-/// the `bookings`.
+/// the `bookings`. Without `changed`, every seat is free or booked.
 pub(super) fn count_by_category(
     showing: &Showing,
     hall: &NamedHall,
-    changed: &[SeatView],
+    changed: Option<&[SeatView]>,
     bookings: &[(BookedSeats, Payment)],
 ) -> Vec<CategoryFigures> {
     let is_reserved = |seat: &&SeatId| {
@@ -101,9 +105,11 @@ pub(super) fn count_by_category(
 
     // Visit only the seats that are not simply free, because an opening may have millions of free ones.
     let reserved = hall.details.kinds.keys().filter(is_reserved).map(|seat| (seat, SeatState::Free));
-    let blocked = hall.details.initially_blocked().into_iter().map(|seat| (seat, SeatState::Blocked));
-    let mut states: HashMap<_, _> =
-        reserved.chain(blocked).chain(changed.iter().map(|view| (&view.seat, view.state))).collect();
+    let mut states: HashMap<_, _> = reserved.collect();
+    if let Some(changed) = changed {
+        states.extend(hall.details.initially_blocked().into_iter().map(|seat| (seat, SeatState::Blocked)));
+        states.extend(changed.iter().map(|view| (&view.seat, view.state)));
+    }
     let booking_of: HashMap<_, _> =
         bookings.iter().flat_map(|sale| sale.0.seats.iter().map(move |seat| (seat, sale))).collect();
     states.extend(booking_of.keys().map(|seat| (*seat, SeatState::Booked)));
@@ -119,24 +125,16 @@ pub(super) fn count_by_category(
             SeatState::Free if is_reserved(&seat) => figures.kept += 1,
             SeatState::Free => figures.free += 1,
             SeatState::Held => figures.held += 1,
-            SeatState::Booked => match booking_of.get(seat) {
-                Some((booking, payment)) => {
-                    figures.add_booked_seat(
-                        booking.fares.fare_for(&place).price,
-                        booking.ticket == Ticket::HOUSE,
-                        *payment,
-                    );
+            SeatState::Booked => {
+                if let Some((booking, payment)) = booking_of.get(seat) {
+                    let price = booking.fares.fare_for(&place).price;
+                    figures.add_booked_seat(price, booking.ticket == Ticket::HOUSE, *payment);
                 }
-                // The seat was booked after the bookings were read, so its price is not known yet. Count it as held.
-                None => figures.held += 1,
-            },
+            }
             SeatState::Blocked => figures.blocked += 1,
         }
     }
 
-    for figures in all.values_mut().filter(|_| showing.cancelled) {
-        figures.blocked += std::mem::take(&mut figures.free) + std::mem::take(&mut figures.kept);
-    }
     all.into_iter().map(|(category, figures)| CategoryFigures { category, figures }).collect()
 }
 
