@@ -1,12 +1,13 @@
 //! The shared state of the query routes.
 
 use std::ops::Deref;
-use std::sync::{Arc, Weak};
+use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
-use tokio::sync::Semaphore;
 use tokio::sync::broadcast::{Receiver, error::RecvError};
+use tokio::sync::{Semaphore, watch};
 use tokio_util::sync::CancellationToken;
+use usher_events::event::SalesPause;
 use usher_events::ids::{OpeningId, PlanName, ShowingId};
 use usher_http::as_of::AsOf;
 use usher_http::auth::Keys;
@@ -129,6 +130,8 @@ pub struct QueryServices {
     pub(crate) timetable: TimetableState,
     pub(crate) cohorts: CohortCache,
     pub(crate) update_streams: StreamHub,
+    /// Whether sales are paused after a restore. Unset until the role's key register is connected.
+    pub(crate) sales_pause: OnceLock<watch::Receiver<SalesPause>>,
 }
 
 impl Deref for QueryState {
@@ -187,6 +190,7 @@ impl QueryState {
             timetable: TimetableState::default(),
             cohorts: CohortCache::default(),
             update_streams: StreamHub::new(config.updates_connections, stop),
+            sales_pause: OnceLock::new(),
             announcer: announcer.clone(),
         }));
 
@@ -201,10 +205,13 @@ impl QueryState {
         partition_of(opening, self.config.partitions)
     }
 
-    /// Returns 404 with `as_of`, or 503 if the view has lost data that it had before.
+    /// Returns 404 with `as_of`, or 503 if the view has lost data that it had before, or has stalled.
     pub(crate) fn not_found_as_of(&self, resource: &str, partition: Partition, position: Offset) -> Problem {
-        let rebuilding = self.rebuild_guard.check_not_found(partition, position).err();
-        rebuilding.unwrap_or_else(|| not_found_as_of(resource, partition, position))
+        if let Err(behind) = self.rebuild_guard.check_not_found(partition, position) {
+            return behind;
+        }
+        Problem::not_found(format!("there is no such {resource}, as of this response"))
+            .with("as_of", AsOf::one(partition, position))
     }
 }
 
@@ -237,10 +244,4 @@ async fn invalidate_on_changes(services: Weak<QueryServices>, mut changes: Recei
 pub(crate) fn view_unavailable(error: ViewError) -> Problem {
     tracing::debug!(%error, "a query failed");
     Problem::of(ProblemType::ViewUnavailable).detail(format!("the {} cannot be read now", error.view))
-}
-
-/// Returns a 404 problem with the `as_of` position at which the resource did not exist.
-pub(crate) fn not_found_as_of(resource: &str, partition: Partition, position: Offset) -> Problem {
-    Problem::not_found(format!("there is no such {resource}, as of this response"))
-        .with("as_of", AsOf::one(partition, position))
 }

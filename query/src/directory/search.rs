@@ -23,7 +23,7 @@ use crate::staff::lists::bookings::{BookingList, ListedBooking};
 use crate::staff::lists::refunds::{ListedRefund, RefundList};
 use crate::staff::lists::{ListedShowings, StaffList};
 use crate::state::{QueryState, view_unavailable};
-use crate::views::after::AfterParam;
+use crate::views::after::{AfterParam, RequiredViews};
 use crate::views::cache::Freshness;
 
 const MAX_OPENINGS: usize = 20;
@@ -139,6 +139,11 @@ async fn search(
         }
         if openings.len() == MAX_OPENINGS {
             break;
+        }
+    }
+    if openings.is_empty() {
+        for partition in 0..state.config.partitions {
+            state.rebuild_guard.check_not_stalled(partition, RequiredViews::Booking)?;
         }
     }
     private_json(&SearchDocument { openings, as_of: current.value.as_of.clone() })

@@ -12,7 +12,7 @@ use usher_http::as_of::AsOf;
 use usher_http::problem::Problem;
 use usher_log::record::Offset;
 
-use crate::state::{QueryState, not_found_as_of};
+use crate::state::QueryState;
 use crate::views::after::RequiredViews;
 use crate::views::cache::Freshness;
 
@@ -23,18 +23,18 @@ impl QueryState {
     /// routes which read other views keep working meanwhile.
     ///
     /// # Errors
-    /// 404 `not-found`: the queue view has no such opening.
+    /// 404 `not-found`: the queue view has no such opening. 503 `view-filling`: it has none, but has stalled.
     pub async fn reject_unknown_opening(&self, opening: &OpeningId, at_least: Offset) -> Result<(), Problem> {
         let partition = self.partition_of(opening);
         let read = async {
             self.require_filled(partition, RequiredViews::Queue).await?;
             let found = self.queue_status(opening, partition, Freshness::latest(at_least)).await?;
-            self.rebuild_guard.check_not_found(partition, found.position)?;
+            self.rebuild_guard.check_no_data_lost(partition, found.position)?;
             Ok::<_, Problem>(found)
         };
         match read.await {
             Ok(found) if found.value.status.is_none() && found.position >= at_least => {
-                Err(not_found_as_of("opening", partition, found.position))
+                Err(self.not_found_as_of("opening", partition, found.position))
             }
             _ => Ok(()),
         }

@@ -100,6 +100,11 @@ pub(crate) trait StaffList: DeserializeOwned + Send + Sync + 'static {
     fn has_own_order(&self) -> bool {
         false
     }
+
+    /// Whether the filters name one booking or payment, so that an empty list says that it does not exist.
+    fn is_lookup(&self) -> bool {
+        false
+    }
 }
 
 /// Parameters common to all lists.
@@ -216,6 +221,9 @@ impl<L: StaffList> ListRequest<L> {
         }
         if found.value.rows.is_empty() {
             state.reject_unknown_opening(&opening, at_least).await?;
+            if list.list.is_lookup() {
+                state.rebuild_guard.check_not_stalled(partition, L::REQUIRED_VIEWS)?;
+            }
         }
 
         if format == Some(ResponseFormat::Xlsx) {

@@ -16,7 +16,7 @@ use usher_log::record::Offset;
 use super::hub::Topic;
 use super::stream::{EventStream, InitialState, SeatBaseline, StatusUpdate};
 use crate::seats::{CachedSeatMap, changes_since, no_changes_response};
-use crate::state::{QueryServices, QueryState, not_found_as_of};
+use crate::state::{QueryServices, QueryState};
 use crate::views::after::RequiredViews;
 use crate::views::cache::Freshness;
 
@@ -66,7 +66,7 @@ impl QueryState {
         topic: &Topic,
     ) -> Result<InitialState, Problem> {
         let cached = self.status(opening, partition, Freshness::latest(0)).await?;
-        let not_found = || not_found_as_of("opening", partition, cached.position);
+        let not_found = || self.not_found_as_of("opening", partition, cached.position);
         let status = cached.value.as_ref().ok_or_else(not_found)?;
         let document = status.prepared_response(topic.compact)?.body.clone().ok_or_else(not_found)?;
         let update = StatusUpdate { position: cached.position, content_hash: status.content_hash, document };
@@ -84,7 +84,7 @@ impl QueryState {
         showing: &ShowingId,
     ) -> Result<SeatBaseline, Problem> {
         let cached = self.seats(opening, partition, showing, Freshness::latest(0)).await?;
-        let not_found = || not_found_as_of("showing", partition, cached.position);
+        let not_found = || self.not_found_as_of("showing", partition, cached.position);
         let CachedSeatMap { map, .. } = cached.value.as_ref().ok_or_else(not_found)?;
         let document = no_changes_response(showing, map, AsOf::one(partition, cached.position))?.body;
         let document = document.ok_or_else(not_found)?;

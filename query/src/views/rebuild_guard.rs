@@ -1,5 +1,6 @@
 //! Refuses reads from views that are being refilled after their store lost its data. Such views are far in
-//! the past, and a visitor missing from them may well have a place or seats.
+//! the past, and a visitor missing from them may well have a place or seats. For the same reason, a view that
+//! has stalled behind the log never says that something does not exist.
 
 use std::sync::{Arc, Weak};
 use std::time::Duration;
@@ -24,8 +25,8 @@ const MAX_READ_AGE: Duration = Duration::from_secs(3);
 const MIN_RECHECK_INTERVAL: Duration = Duration::from_millis(20);
 /// Timeout for reading the views' positions.
 const PROGRESS_TIMEOUT: Duration = Duration::from_secs(1);
-/// A non-empty view that makes no progress for this long is not being refilled. Its projection has halted, so it is
-/// served as it is, unless this process has seen it at a later position.
+/// A view that is behind and makes no progress for this long has stalled. What it has is served, unless it is empty or
+/// this process has seen it at a later position.
 const STALL_THRESHOLD: Duration = Duration::from_secs(30);
 
 /// The current and highest observed position of one view of one partition.
@@ -41,7 +42,10 @@ struct ViewProgress {
     high_water_mark: Offset,
     /// The view's highest position as of a few seconds ago, and when that was recorded.
     earlier_high_water_mark: (Offset, Instant),
-    position_changed_at: Instant,
+    /// When the view last moved, or had nothing left to apply.
+    progressed_at: Instant,
+    /// The log's end when the view was last seen stalled. Until it gets there, it may lack anything.
+    end_when_stalled: Offset,
 }
 
 impl ViewProgress {
@@ -52,7 +56,8 @@ impl ViewProgress {
             end_at_highest_position: end,
             high_water_mark: end.map_or(0, |end| end.offset),
             earlier_high_water_mark: (0, now),
-            position_changed_at: now,
+            progressed_at: now,
+            end_when_stalled: 0,
         }
     }
 
@@ -61,15 +66,22 @@ impl ViewProgress {
     }
 
     fn is_stalled(&self, now: Instant) -> bool {
-        now.duration_since(self.position_changed_at) >= STALL_THRESHOLD
+        now.duration_since(self.progressed_at) >= STALL_THRESHOLD
+    }
+
+    fn is_behind_since_stall(&self) -> bool {
+        self.position < self.end_when_stalled
     }
 
     /// Records an observed position, given the log's last known `end`.
     fn record_position(&mut self, position: Offset, end: Option<EndOffset>, now: Instant) {
-        if position != self.position {
+        let end_offset = end.map_or(0, |end| end.offset);
+        if position != self.position || position >= end_offset.max(self.high_water_mark) {
             self.position = position;
-            self.position_changed_at = now;
+            self.progressed_at = now;
         }
+        self.end_when_stalled =
+            if self.is_stalled(now) { end_offset } else { self.end_when_stalled.min(end_offset) };
         if now.duration_since(self.earlier_high_water_mark.1) >= MAX_READ_AGE {
             self.earlier_high_water_mark = (self.high_water_mark, now);
         }
@@ -132,6 +144,10 @@ impl RebuildGuard {
         self.0.get(partition as usize)
     }
 
+    fn known(&self, partition: Partition) -> PartitionProgress {
+        self.partition_state(partition).map(|slot| *slot.progress.lock()).unwrap_or_default()
+    }
+
     /// The booking view's position at the last poll, if it has been read.
     pub(crate) fn booking_position(&self, partition: Partition) -> Option<Offset> {
         Some(self.partition_state(partition)?.progress.lock().booking?.position)
@@ -159,22 +175,41 @@ impl RebuildGuard {
     ) -> Result<AsOf<T>, Problem> {
         // Note the view's highest known position before reading. That position may rise during a slow read, which
         // would make a healthy view seem to have gone backwards.
-        let known = self.partition_state(partition).map(|slot| *slot.progress.lock()).unwrap_or_default();
-        let mark = known.of(view).map(|view| view.high_water_mark).min().unwrap_or(0);
+        let mark = self.known(partition).of(view).map(|view| view.high_water_mark).min().unwrap_or(0);
         let found = read.await.map_err(view_unavailable)?;
         if found.position < mark { Err(view_filling_error(found.position, mark)) } else { Ok(found) }
     }
 
-    /// Returns 503 instead of 404 if the view's `position` is lower than it was earlier, because the view may
-    /// have lost its data since the last poll.
+    /// Returns 503 if one of `views` has stalled and not caught up yet. Call it before saying that nothing matches.
+    pub(crate) fn check_not_stalled(
+        &self,
+        partition: Partition,
+        views: RequiredViews,
+    ) -> Result<(), Problem> {
+        let is_behind = self.known(partition).of(views).any(|view| view.is_behind_since_stall());
+        if is_behind { Err(view_stalled_error()) } else { Ok(()) }
+    }
+
+    /// Returns 503 instead of 404 if a view that was read at `position` has lost data, or has stalled.
     pub(crate) fn check_not_found(&self, partition: Partition, position: Offset) -> Result<(), Problem> {
-        let Some(slot) = self.partition_state(partition) else { return Ok(()) };
-        let PartitionProgress { queue, booking, .. } = *slot.progress.lock();
+        self.check_no_data_lost(partition, position)?;
+
+        // The position tells which view was read. The other one may be healthy, and its 404 is then true.
+        let views = || self.known(partition).of(RequiredViews::Both);
+        let is_at_stall = views().any(|view| view.is_behind_since_stall() && position <= view.position);
+        let is_catching_up = views().any(|view| position < view.end_when_stalled)
+            && views().all(|view| position < view.end_when_stalled.max(view.earlier_high_water_mark.0));
+        if is_at_stall || is_catching_up { Err(view_stalled_error()) } else { Ok(()) }
+    }
+
+    /// Returns 503 if the view's `position` is lower than it was earlier, because the view may have lost its data since
+    /// the last poll.
+    pub(crate) fn check_no_data_lost(&self, partition: Partition, position: Offset) -> Result<(), Problem> {
         // A view at position 0 has certainly lost data if it was ever further, however recently.
         let mark = |view: ViewProgress| {
             if position == 0 { view.high_water_mark } else { view.earlier_high_water_mark.0 }
         };
-        let mark = queue.into_iter().chain(booking).map(mark).min().unwrap_or(0);
+        let mark = self.known(partition).of(RequiredViews::Both).map(mark).min().unwrap_or(0);
         if position < mark { Err(view_filling_error(position, mark)) } else { Ok(()) }
     }
 
@@ -206,7 +241,7 @@ fn view_filling_error(position: Offset, mark: Offset) -> Problem {
 
 fn view_stalled_error() -> Problem {
     Problem::of(ProblemType::ViewFilling)
-        .detail("the view has lost data and is not catching up: check that a projector is running and ready")
+        .detail("the view is behind the log and has stalled: check that a projector is running and ready")
 }
 
 impl QueryServices {
@@ -354,6 +389,45 @@ mod tests {
             is_served_after_each([(0, 500, 0), (0, 500, 600)]),
             [false, false],
             "an empty view must not be served, however long it stalls"
+        );
+    }
+
+    /// Returns whether the queue view may say "not found" after each observation, as in [`is_served_after_each`].
+    fn may_deny_after_each<const N: usize>(observations: [(Offset, Offset, u64); N]) -> [bool; N] {
+        let (rebuild_guard, started) = (RebuildGuard::new(1), Instant::now());
+        observations.map(|(position, end, after_s)| {
+            let progress = stored("queue", position, Some((end, after_s.cast_signed())));
+            rebuild_guard.record_progress(0, &[progress], started + Duration::from_secs(after_s));
+            rebuild_guard.check_not_found(0, position).is_ok()
+        })
+    }
+
+    #[test]
+    fn stalled_view_denies_nothing_until_it_has_caught_up() {
+        let observations = [(400, 400, 0), (400, 450, 29), (400, 500, 30), (499, 510, 31), (500, 520, 32)];
+        assert_eq!(may_deny_after_each(observations), [true, true, false, false, true]);
+    }
+
+    #[test]
+    fn first_record_after_a_quiet_night_is_not_a_stall() {
+        assert_eq!(may_deny_after_each([(400, 400, 0), (400, 400, 30_000), (400, 401, 30_001)]), [true; 3]);
+    }
+
+    #[test]
+    fn shorter_replacement_log_ends_a_stall() {
+        assert_eq!(may_deny_after_each([(400, 500, 0), (400, 500, 30), (20, 20, 31)]), [true, false, true]);
+    }
+
+    #[test]
+    fn read_of_a_stalled_view_that_has_moved_since_the_last_poll_denies_nothing() {
+        let (rebuild_guard, started) = (RebuildGuard::new(1), Instant::now());
+        for after_s in [0, 15, 30] {
+            let views = [stored("queue", 900, Some((900, 1))), stored("booking", 400, Some((900, 1)))];
+            rebuild_guard.record_progress(0, &views, started + Duration::from_secs(after_s));
+        }
+        assert_eq!(
+            [400, 450, 900].map(|at| rebuild_guard.check_not_found(0, at).is_ok()),
+            [false, false, true]
         );
     }
 

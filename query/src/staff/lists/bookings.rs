@@ -366,6 +366,10 @@ impl StaffList for BookingList {
         self.showing.as_ref()
     }
 
+    fn is_lookup(&self) -> bool {
+        self.reference.is_some() || self.payment_reference.is_some()
+    }
+
     fn has_own_order(&self) -> bool {
         self.order != BookingOrder::Id
     }

@@ -234,6 +234,10 @@ impl StaffList for RefundList {
         Some(&mut self.ticket)
     }
 
+    fn is_lookup(&self) -> bool {
+        self.refund.is_some() || self.payment_reference.is_some()
+    }
+
     fn showing_filter(&self) -> Option<&ShowingId> {
         self.showing.as_ref()
     }
