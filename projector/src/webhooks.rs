@@ -24,6 +24,7 @@ pub use attributes::Attributes;
 pub use contents::{OutboxContents, UndeliveredMessage};
 pub use dispatcher::{Dispatcher, RetryPolicy};
 pub use embedded::EmbeddedOutbox;
+pub use enrichment::MessageEnricher;
 pub use kind::WebhookKind;
 pub use message::{Message, MessageOrder};
 pub use outbox::{

@@ -21,7 +21,6 @@ use usher_log::kafka::{self, KafkaLog};
 use usher_outbound::database::Database;
 use usher_outbound::database::reservation::SplitPool;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
-use usher_projector::booking::SeatNames;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::dead_letter::{DeadLetter, DeadLetters};
 use usher_projector::demand::PostgresDemand;
@@ -32,6 +31,7 @@ use usher_projector::projection::{self, Announcer, Projections};
 use usher_projector::queue::redis;
 use usher_projector::store::{Store, StoreError};
 use usher_projector::till::PostgresTill;
+use usher_projector::webhooks::MessageEnricher;
 use usher_runtime::listener::ServerLayers;
 use usher_runtime::shutdown::Shutdown;
 use usher_runtime::{RoleError, connect, key_rings, listener, metrics};
@@ -150,8 +150,12 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let monitoring = readiness.clone();
     let task_shutdown = shutdown.clone();
     let task_config = Arc::clone(&config);
-    let names = SeatNames::new(Arc::new(PostgresBookings::new(stores.database.clone())), kafka.partitions);
-    let webhook_delivery = webhooks.map(|webhooks| (webhooks, Arc::new(names)));
+    let enricher = MessageEnricher::new(
+        Arc::new(PostgresBookings::new(stores.database.clone())),
+        Arc::new(PostgresDirectory::new(stores.database.clone())),
+        kafka.partitions,
+    );
+    let webhook_delivery = webhooks.map(|webhooks| (webhooks, Arc::new(enricher)));
     let mut projecting = tokio::spawn(async move {
         let projected = run_projections(
             &task_config,
@@ -210,7 +214,7 @@ async fn run_projections(
     config: &Config,
     kafka: &kafka::KafkaConfig,
     stores: Stores,
-    webhooks: Option<(Webhooks, Arc<SeatNames>)>,
+    webhooks: Option<(Webhooks, Arc<MessageEnricher>)>,
     queues: redis::RedisQueues,
     readiness: &Readiness,
     Shutdown { leaving, stop }: &Shutdown,
@@ -257,9 +261,9 @@ async fn run_projections(
     let webhook_delivery = async {
         match &webhooks {
             // Start webhooks separately, so that an unavailable outbox does not block the views.
-            Some((webhooks, names)) if webhooks.register_receivers(stop).await => {
+            Some((webhooks, enricher)) if webhooks.register_receivers(stop).await => {
                 projections.add(&webhooks.projection_store());
-                webhooks.start_delivery(names, (&log, kafka.partitions), stop).map(Some)
+                webhooks.start_delivery(enricher, (&log, kafka.partitions), stop).map(Some)
             }
             _ => Ok(None),
         }

@@ -25,12 +25,11 @@ use usher_http::auth::{Keys, Right};
 use usher_http::body;
 use usher_http::problem::{Problem, ProblemType};
 use usher_log::Log;
-use usher_projector::booking::SeatNames;
 use usher_projector::lineage::checkpoint_matches_log;
 use usher_projector::store::Store;
 use usher_projector::webhooks::{
-    self, DeliveryQueueStatus, Dispatcher, EmbeddedOutbox, Message, Outbox, OutboxError, Receiver,
-    RetryPolicy, WebhookKind,
+    self, DeliveryQueueStatus, Dispatcher, EmbeddedOutbox, Message, MessageEnricher, Outbox, OutboxError,
+    Receiver, RetryPolicy, WebhookKind,
 };
 use usher_query::QueryState;
 use usher_runtime::RoleError;
@@ -122,11 +121,11 @@ impl Webhooks {
         true
     }
 
-    /// Delivers pending webhooks until `stop` is cancelled, with seat labels from `names`. The returned
+    /// Delivers pending webhooks until `stop` is cancelled, completed by `enricher`. The returned
     /// tracker completes after the last attempt.
     pub(crate) fn start_delivery(
         &self,
-        names: &Arc<SeatNames>,
+        enricher: &Arc<MessageEnricher>,
         (log, partitions): (&Arc<dyn Log>, u32),
         stop: &CancellationToken,
     ) -> Result<TaskTracker, RoleError> {
@@ -138,7 +137,7 @@ impl Webhooks {
         for dispatcher in dispatchers {
             let checked = checked.clone();
             let stop = stop.clone();
-            let dispatcher = dispatcher.with_seat_names(names);
+            let dispatcher = dispatcher.with_enricher(enricher);
             tasks.spawn(async move {
                 stop.run_until_cancelled(checked).await;
                 dispatcher.run(stop).await;
@@ -283,14 +282,14 @@ struct WebhookDocument {
     id: String,
     #[schema(value_type = String, example = "booking.confirmed")]
     r#type: WebhookKind,
-    /// When the webhook was queued: the time of the event, or of the redrive.
+    /// When the webhook was queued: the time of the event, of the redrive, or at which a long wait for the views ended.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:02:00Z")]
     since: Timestamp,
     /// Number of failed delivery attempts.
     #[schema(example = 3)]
     attempts: u32,
-    /// Why the last attempt failed.
+    /// Why the last attempt failed, or `waiting for the views`.
     #[schema(example = "answered 500 Internal Server Error")]
     fault: Option<String>,
 }

@@ -188,22 +188,31 @@ impl SeatNames {
     /// # Errors
     /// The views are unavailable, or no longer contain the plan.
     pub async fn hall(&self, opening: &OpeningId, plan: &PlanName) -> Result<Arc<NamedHall>, ViewError> {
+        let missing_plan =
+            || ViewError { view: "booking view", reason: format!("there is no plan `{plan}`") };
+        self.find_hall(opening, plan).await?.ok_or_else(missing_plan)
+    }
+
+    /// Like [`Self::hall`], for a plan that the view may lack.
+    pub(crate) async fn find_hall(
+        &self,
+        opening: &OpeningId,
+        plan: &PlanName,
+    ) -> Result<Option<Arc<NamedHall>>, ViewError> {
         let key = (opening.clone(), plan.clone());
         // Hold the lock while loading, so that concurrent callers share one read of the plan.
         let mut cache = self.cache.lock().await;
         if let Some(hall) = cache.halls.get(&key) {
-            return Ok(Arc::clone(hall));
+            return Ok(Some(Arc::clone(hall)));
         }
         let body = self.bookings.plan(opening, self.partition_of(opening), plan).await?.value;
-        let missing_plan =
-            || ViewError { view: "booking view", reason: format!("there is no plan `{plan}`") };
-        let hall = Arc::new(NamedHall::from_plan(&body.ok_or_else(missing_plan)?));
+        let Some(hall) = body.map(|body| Arc::new(NamedHall::from_plan(&body))) else { return Ok(None) };
         if cache.seat_count + hall.index_by_seat.len() > MAX_CACHED_SEATS {
             *cache = NamedHallCache::default();
         }
         cache.seat_count += hall.index_by_seat.len();
         cache.halls.insert(key, Arc::clone(&hall));
-        Ok(hall)
+        Ok(Some(hall))
     }
 }
 

@@ -1,6 +1,6 @@
 //! The `data` of each type of webhook. The API description is derived from these structs and their doc comments.
 //!
-//! The outbox stores them without the fields that come from the booking view. Those with seats or names are read back
+//! The outbox stores them without the fields that come from the views. Those with seats or names are read back
 //! to add these, so they must accept what every release has stored.
 
 use std::collections::BTreeMap;
@@ -68,6 +68,9 @@ impl WebhookData {
 pub(super) struct HoldFields {
     #[schema(value_type = String)]
     pub(super) opening: OpeningId,
+    /// True for a load test's simulated sale, which only receivers with `rehearsals = true` get. Omitted if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) rehearsal: bool,
     /// The visitor's queue ticket.
     #[schema(value_type = String)]
     pub(super) ticket: Ticket,
@@ -84,6 +87,9 @@ pub(super) struct HoldFields {
 pub(super) struct BookingFields {
     #[schema(value_type = String)]
     pub(super) opening: OpeningId,
+    /// True for a load test's simulated sale, which only receivers with `rehearsals = true` get. Omitted if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) rehearsal: bool,
     /// The visitor's queue ticket.
     #[schema(value_type = String)]
     pub(super) ticket: Ticket,
@@ -100,7 +106,7 @@ pub(super) struct BookingFields {
 pub(super) struct SeatFields {
     #[schema(value_type = String)]
     pub(super) showing: ShowingId,
-    /// The label, ticket type and price of each seat. Omitted if the views were unavailable.
+    /// The label, ticket type and price of each seat. Omitted if a restore has lost the sale.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) places: Option<Vec<SeatLabel>>,
 }
@@ -157,7 +163,7 @@ pub struct BookingConfirmedData {
     pub(super) payment_reference: PaymentReference,
     /// Whether the payment arrived after the hold expired.
     pub(super) late: bool,
-    /// The booking's total price. Null if a price is unknown; omitted if the views were unavailable.
+    /// The booking's total price. Null if a price is unknown; omitted if a restore has lost the sale.
     #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Money>)]
     pub(super) amount: Omissible<Money>,
@@ -210,7 +216,7 @@ pub struct BookingCancelledData {
     #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, required = true)]
     pub(super) refund: Omissible<RefundId>,
-    /// Why the refund is due: cancelled or showing-cancelled. Omitted without a refund, or if the views were unavailable.
+    /// Why the refund is due: cancelled or showing-cancelled. Omitted without a refund, or if a restore has lost the sale.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) cause: Option<String>,
     /// The amount to refund. If `refund` is set but `amount` is not, refund what you charged for `freed`.
@@ -271,22 +277,22 @@ pub struct RefundDueData {
     #[schema(value_type = String)]
     pub(super) reason: RefundReason,
     /// `showing-cancelled` if the refund is due because the showing was cancelled. Otherwise the same as `reason`.
-    /// Omitted if the views were unavailable.
+    /// Omitted if a restore has lost the sale.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) cause: Option<String>,
     /// The amount to refund. If null or omitted, refund the whole payment.
     #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Money>)]
     pub(super) amount: Omissible<Money>,
-    /// The showing's id. Omitted if the views were unavailable.
+    /// The showing's id. Omitted if a restore has lost the sale.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub(super) showing: Option<ShowingId>,
-    /// The seats that were paid for. Can be omitted if the views were unavailable.
+    /// The seats that were paid for. Can be omitted if a restore has lost the sale.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Vec<String>>)]
     pub(super) seats: Option<Vec<SeatId>>,
-    /// The label, ticket type and price of each seat. Omitted if the views were unavailable.
+    /// The label, ticket type and price of each seat. Omitted if a restore has lost the sale.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) places: Option<Vec<SeatLabel>>,
 }
@@ -310,6 +316,9 @@ pub struct RefundPaidData {
 pub struct ShowingChangedData {
     #[schema(value_type = String)]
     pub(super) opening: OpeningId,
+    /// True for a load test's simulated sale, which only receivers with `rehearsals = true` get. Omitted if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) rehearsal: bool,
     #[schema(value_type = String)]
     pub(super) showing: ShowingId,
     pub(super) title: String,
@@ -357,6 +366,9 @@ pub struct ShowingChangedData {
 pub struct VisitorAdmittedData {
     #[schema(value_type = String)]
     pub(super) opening: OpeningId,
+    /// True for a load test's simulated sale, which only receivers with `rehearsals = true` get. Omitted if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) rehearsal: bool,
     /// The visitor's queue ticket.
     #[schema(value_type = String)]
     pub(super) ticket: Ticket,

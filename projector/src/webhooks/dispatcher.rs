@@ -19,11 +19,10 @@ use usher_outbound::backoff::Backoff;
 use usher_outbound::trust;
 use usher_telemetry::LogContext;
 
-use super::enrichment::{self, MessageEnricher};
+use super::enrichment::{MessageEnricher, ViewNotReady};
 use super::message::Message;
 use super::outbox::{DeliveryFailure, DeliveryQueue, Outbox, OutboxError, with_outbox_timeout};
 use super::receiver::Receiver;
-use crate::booking::SeatNames;
 
 /// How often the outbox is polled for messages to send.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
@@ -35,6 +34,14 @@ const MAX_RESPONSE_BYTES: usize = 64 * 1024;
 const LEASE_MARGIN: Duration = Duration::from_secs(30);
 /// Maximum length of a stored error message.
 const MAX_ERROR_CHARS: usize = 300;
+/// Delay before reading the views again when they have not caught up with a new message.
+const VIEW_RETRY_DELAY: Duration = Duration::from_millis(20);
+/// From this age, a message that the views have not caught up with counts as waiting for them.
+const LONG_VIEW_WAIT: Duration = Duration::from_mins(1);
+/// Delay before reading the views again for such a message.
+const LONG_VIEW_RETRY_DELAY: Duration = Duration::from_secs(1);
+/// The stored `fault` of such a message. It tells operators, and the dispatcher that finds the views ready again.
+const WAITING_FOR_VIEWS: &str = "waiting for the views";
 
 /// Timeouts, concurrency and retry limits for webhook delivery.
 #[derive(Debug, Clone, Copy)]
@@ -47,10 +54,9 @@ pub struct RetryPolicy {
     pub back_off: (Duration, Duration),
     /// A message becomes a dead letter after the receiver has rejected it this many times.
     pub refusals: u32,
-    /// A message is given up as a dead letter if an attempt fails after it has been pending this long.
+    /// A message is given up as a dead letter if an attempt fails after it has been pending this long. The time
+    /// starts again after a long wait for the views.
     pub give_up_after: Duration,
-    /// How long a message may wait for the booking view to supply its seat labels.
-    pub names_within: Duration,
     /// Whether to suspend delivery to a receiver that responds with 410 Gone.
     pub stop_when_gone: bool,
 }
@@ -63,7 +69,6 @@ impl Default for RetryPolicy {
             back_off: (Duration::from_secs(1), Duration::from_mins(5)),
             refusals: 8,
             give_up_after: Duration::from_hours(72),
-            names_within: Duration::from_mins(1),
             stop_when_gone: false,
         }
     }
@@ -76,8 +81,8 @@ pub struct Dispatcher {
     /// The index of this dispatcher's receiver in `receivers`.
     receiver_index: usize,
     policy: RetryPolicy,
-    /// Adds seat labels and amounts to messages.
-    enricher: Option<MessageEnricher>,
+    /// Adds seat labels and amounts to messages, and recognises rehearsals.
+    enricher: Option<Arc<MessageEnricher>>,
     client: Client<HttpsConnector<HttpConnector>, Full<Bytes>>,
     /// Whether the last attempt failed, so that an outage is logged only once.
     is_failing: AtomicBool,
@@ -134,10 +139,11 @@ impl Dispatcher {
         Ok((0..receivers.len()).map(dispatcher).collect())
     }
 
-    /// Makes the dispatcher add seat labels and amounts to its messages.
+    /// Makes the dispatcher complete its messages from the views, and drop those of rehearsals unless its receiver
+    /// asks for them.
     #[must_use]
-    pub fn with_seat_names(self, names: &Arc<SeatNames>) -> Self {
-        Self { enricher: Some(MessageEnricher::new(names)), ..self }
+    pub fn with_enricher(self, enricher: &Arc<MessageEnricher>) -> Self {
+        Self { enricher: Some(Arc::clone(enricher)), ..self }
     }
 
     fn receiver(&self) -> &Receiver {
@@ -211,23 +217,27 @@ impl Dispatcher {
         queue: &DeliveryQueue,
         stop: &CancellationToken,
     ) -> Result<(), OutboxError> {
+        let mut is_rehearsal = None;
         for message in with_outbox_timeout(self.outbox.next(queue, MAX_MESSAGES_PER_LEASE)).await? {
             if stop.is_cancelled() {
                 break;
             }
 
-            // The outbox must keep the stored body, because a retry needs the fares that enrichment removes.
-            let mut outgoing = message.clone();
-            if let Some(names) = &self.enricher {
-                let Some(body) =
-                    names.enriched_body(&queue.opening, &message, self.policy.names_within).await
-                else {
-                    tokio::time::sleep(enrichment::VIEW_RETRY_DELAY).await;
-                    break;
-                };
-                outgoing.body = body;
+            let Ok(body) = self.outgoing_body(queue, &message, &mut is_rehearsal).await else {
+                return with_outbox_timeout(self.wait_for_views(queue, &message)).await;
+            };
+            let Some(body) = body else {
+                with_outbox_timeout(self.outbox.delivered(queue, &message, self.lease_duration())).await?;
+                continue;
+            };
+            if is_waiting_for_views(&message) {
+                // The wait was not the receiver's fault, so it must not use up the retries of any message behind this one.
+                with_outbox_timeout(self.outbox.restart_retries(queue)).await?;
+                break;
             }
 
+            // The outbox must keep the stored body, because a retry needs the fares that enrichment removes.
+            let outgoing = Message { body, ..message.clone() };
             let sent = tokio::time::timeout(self.policy.timeout, self.send(&outgoing)).await;
             let sent = sent.unwrap_or_else(|_| {
                 Err(DeliveryError::transient(format_args!("no response within {:?}", self.policy.timeout)))
@@ -266,7 +276,45 @@ impl Dispatcher {
             );
         }
 
-        with_outbox_timeout(self.outbox.give_back(queue)).await
+        with_outbox_timeout(self.outbox.give_back(queue, Duration::ZERO)).await
+    }
+
+    /// Returns the body to send, or `None` if the receiver does not get the message. `is_rehearsal` caches whether the
+    /// queue's opening is one.
+    async fn outgoing_body(
+        &self,
+        queue: &DeliveryQueue,
+        message: &Message,
+        is_rehearsal: &mut Option<bool>,
+    ) -> Result<Option<String>, ViewNotReady> {
+        let Some(enricher) = &self.enricher else { return Ok(Some(message.body.clone())) };
+        let is_rehearsal = match *is_rehearsal {
+            Some(known) => known,
+            None => *is_rehearsal.insert(enricher.is_rehearsal(&queue.opening, message).await?),
+        };
+
+        if is_rehearsal && !self.receiver().wants_rehearsals {
+            return Ok(None);
+        }
+        enricher.enriched_body(&queue.opening, message, is_rehearsal).await.map(Some)
+    }
+
+    /// Releases a queue whose next `message` the views cannot describe yet.
+    async fn wait_for_views(&self, queue: &DeliveryQueue, message: &Message) -> Result<(), OutboxError> {
+        if !message.is_older_than(LONG_VIEW_WAIT) {
+            tokio::time::sleep(VIEW_RETRY_DELAY).await;
+            return self.outbox.give_back(queue, Duration::ZERO).await;
+        }
+        if is_waiting_for_views(message) {
+            return self.outbox.give_back(queue, LONG_VIEW_RETRY_DELAY).await;
+        }
+
+        warn!(
+            receiver = queue.receiver, opening = %queue.opening,
+            "webhooks wait for the booking view or the directory; check the projectors"
+        );
+        let failure = DeliveryFailure { fault: WAITING_FOR_VIEWS.to_owned(), refused: false };
+        self.outbox.failed(queue, message, &failure, LONG_VIEW_RETRY_DELAY).await
     }
 
     async fn send(&self, message: &Message) -> Result<(), DeliveryError> {
@@ -296,9 +344,8 @@ impl Dispatcher {
 
     /// Whether a message has used up its retries.
     fn should_dead_letter(&self, message: &Message, fault: &DeliveryError) -> bool {
-        let waited = Timestamp::now().0.saturating_sub(message.since.0);
         let refused = fault.failure.refused && message.refusals + 1 >= self.policy.refusals;
-        refused || u128::try_from(waited).is_ok_and(|waited| waited >= self.policy.give_up_after.as_millis())
+        refused || message.is_older_than(self.policy.give_up_after)
     }
 
     /// Returns the delay before a failed message is sent again.
@@ -344,6 +391,10 @@ impl Dispatcher {
             );
         }
     }
+}
+
+fn is_waiting_for_views(message: &Message) -> bool {
+    message.fault.as_deref() == Some(WAITING_FOR_VIEWS)
 }
 
 /// Parses a `Retry-After` value, given in seconds or as a date.

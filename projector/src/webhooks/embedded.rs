@@ -273,6 +273,22 @@ impl EmbeddedOutbox {
     }
 }
 
+fn store_as_pending(
+    transaction: &WriteTransaction,
+    receiver: &str,
+    opening: &OpeningId,
+    messages: impl Iterator<Item = Message>,
+) -> Result<(), OutboxError> {
+    let mut table = transaction.open_table(MESSAGES_TABLE).map_err(outbox_error)?;
+    for message in messages {
+        let key = message_key(receiver, opening, message.order);
+        table
+            .insert(key, to_json(&StoredMessage { message, dead: false })?.as_slice())
+            .map_err(outbox_error)?;
+    }
+    Ok(())
+}
+
 /// Returns a transaction step that stores a failed attempt with its message.
 fn record_failure(
     queue: &DeliveryQueue,
@@ -449,13 +465,25 @@ impl Outbox for EmbeddedOutbox {
         self.update_leased_queue(queue, record_failure(queue, message, failure, true), bury_one).await
     }
 
-    async fn give_back(&self, queue: &DeliveryQueue) -> Result<(), OutboxError> {
+    async fn restart_retries(&self, queue: &DeliveryQueue) -> Result<(), OutboxError> {
+        let pending = self.next(queue, usize::MAX).await?;
+        let DeliveryQueue { receiver, opening, .. } = queue.clone();
+        let restart = move |transaction: &WriteTransaction| {
+            let since = Timestamp::now();
+            let restarted =
+                pending.into_iter().map(|message| Message { since, attempts: 0, fault: None, ..message });
+            store_as_pending(transaction, &receiver, &opening, restarted)
+        };
+        self.update_leased_queue(queue, restart, |_| {}).await
+    }
+
+    async fn give_back(&self, queue: &DeliveryQueue, delay: Duration) -> Result<(), OutboxError> {
         let mut state = self.lock_state();
         let leased = state.queues.get_mut(&(queue.receiver.clone(), queue.opening.clone()));
         let leased =
             leased.filter(|leased| leased.lease_token == Some(queue.lease)).ok_or(OutboxError::Lost)?;
         leased.lease_token = None;
-        leased.due_at = Instant::now();
+        leased.due_at = Instant::now() + delay;
         Ok(())
     }
 
@@ -484,17 +512,13 @@ impl Outbox for EmbeddedOutbox {
             let dead = outbox.read_messages(&receiver, &opening, true, usize::MAX)?;
 
             let transaction = outbox.database.begin_write().map_err(outbox_error)?;
-            {
-                let mut table = transaction.open_table(MESSAGES_TABLE).map_err(outbox_error)?;
-                for message in &dead {
-                    let again =
-                        Message { since: Timestamp::now(), attempts: 0, refusals: 0, ..message.clone() };
-                    let stored_message = to_json(&StoredMessage { message: again, dead: false })?;
-                    table
-                        .insert(message_key(&receiver, &opening, message.order), stored_message.as_slice())
-                        .map_err(outbox_error)?;
-                }
-            }
+            let again = |message: &Message| Message {
+                since: Timestamp::now(),
+                attempts: 0,
+                refusals: 0,
+                ..message.clone()
+            };
+            store_as_pending(&transaction, &receiver, &opening, dead.iter().map(again))?;
             transaction.commit().map_err(outbox_error)?;
 
             let mut state = outbox.lock_state();

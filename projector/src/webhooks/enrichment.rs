@@ -1,4 +1,4 @@
-//! Adds seat labels, prices, amounts and the names of places to messages when they are sent.
+//! Adds seat labels, prices, amounts, the names of places and a rehearsal's mark to messages when they are sent.
 //!
 //! A stored message has only the seat ids and fares from the log. The rest comes from the booking view, and only from
 //! facts that later events cannot change, so a message is the same however late it is sent:
@@ -8,19 +8,14 @@
 //! * A refund records its cause.
 //! * Every name of a venue or a hall is kept with the offset at which it was stated.
 
-use std::collections::HashMap;
 use std::sync::Arc;
-use std::time::Duration;
 
-use parking_lot::Mutex;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 use usher_events::ids::{HoldId, OpeningId, RefundId, ShowingId, Ticket};
 use usher_events::prices::Fares;
 use usher_events::takings::{BookingPayment, TakingsPart};
-use usher_events::time::Timestamp;
-use usher_log::Partition;
 
 use super::data::{
     BookingCancelledData, BookingConfirmedData, BookingMovedData, HoldEndedData, RefundDueData,
@@ -28,22 +23,18 @@ use super::data::{
 };
 use super::kind::WebhookKind;
 use super::message::{Body, Message, StoredData};
-use crate::booking::{HoldView, NamedHall, SeatNames};
+use crate::booking::{BookingReader, HoldView, NamedHall, SeatNames};
+use crate::directory::{DirectoryReader, OpeningSelection};
 use crate::store::{AsOf, ViewError};
 
-/// Delay before querying the views again when they have not caught up with a message.
-pub(super) const VIEW_RETRY_DELAY: Duration = Duration::from_millis(20);
-
-/// Adds seat labels, prices and amounts from the booking view to webhook messages.
-pub(super) struct MessageEnricher {
-    seat_names: Arc<SeatNames>,
-    /// Since when each partition's booking view has been unable to describe a message.
-    unusable_since: Mutex<HashMap<Partition, Timestamp>>,
+/// Completes webhook messages from the views.
+pub struct MessageEnricher {
+    seat_names: SeatNames,
+    directory: Arc<dyn DirectoryReader>,
 }
 
-/// The booking view is unavailable, or has not reached a message's event. It may then still have a showing's
-/// previous hall.
-struct ViewNotReady;
+/// A view is unavailable, or has not reached a message's event. It may then still have a showing's previous hall.
+pub(super) struct ViewNotReady;
 
 impl From<ViewError> for ViewNotReady {
     fn from(_: ViewError) -> Self {
@@ -57,74 +48,72 @@ fn including_event<T>(message: &Message, read: AsOf<T>) -> Result<T, ViewNotRead
 }
 
 impl MessageEnricher {
-    pub(super) fn new(names: &Arc<SeatNames>) -> Self {
-        Self { seat_names: Arc::clone(names), unusable_since: Mutex::default() }
+    /// Reads from the views of a log with `partitions` partitions.
+    pub fn new(
+        bookings: Arc<dyn BookingReader>,
+        directory: Arc<dyn DirectoryReader>,
+        partitions: u32,
+    ) -> Self {
+        Self { seat_names: SeatNames::new(bookings, partitions), directory }
     }
 
-    /// Returns the message's body with `places`, `amount`, new names and a refund's `cause`, or `None` if the caller
-    /// should retry because the booking view is not ready. After `max_wait`, returns the body without them.
+    /// Whether `opening`, which `message` is about, is a rehearsal. Only the event that scheduled it says so, and the
+    /// outbox does not keep that.
+    pub(super) async fn is_rehearsal(
+        &self,
+        opening: &OpeningId,
+        message: &Message,
+    ) -> Result<bool, ViewNotReady> {
+        let read = || async {
+            let entries =
+                self.directory.entries(OpeningSelection::Named(std::slice::from_ref(opening))).await?;
+            Ok::<_, ViewNotReady>(entries.get(opening).map(|entry| entry.is_rehearsal))
+        };
+        if let Some(is_rehearsal) = read().await? {
+            return Ok(is_rehearsal);
+        }
+
+        let progress = self.directory.progress().await?;
+        let position = progress.get(&self.seat_names.partition_of(opening)).map_or(0, |it| it.directory);
+        if position <= message.order.offset {
+            return Err(ViewNotReady);
+        }
+        // If the opening is still missing, a restore has lost it, and an operator has redriven its dead letters.
+        Ok(read().await?.unwrap_or(false))
+    }
+
+    /// Returns the message's body with `places`, `amount`, new names, a refund's `cause`, and `rehearsal`.
     pub(super) async fn enriched_body(
         &self,
         opening: &OpeningId,
         message: &Message,
-        max_wait: Duration,
-    ) -> Option<String> {
-        match message.kind {
-            WebhookKind::SeatsHeld => self.enrich::<SeatsHeldData>(opening, message, max_wait).await,
-            WebhookKind::HoldReleased | WebhookKind::HoldExpired => {
-                self.enrich::<HoldEndedData>(opening, message, max_wait).await
-            }
-            WebhookKind::BookingConfirmed => {
-                self.enrich::<BookingConfirmedData>(opening, message, max_wait).await
-            }
-            WebhookKind::BookingCancelled => {
-                self.enrich::<BookingCancelledData>(opening, message, max_wait).await
-            }
-            WebhookKind::BookingMoved => self.enrich::<BookingMovedData>(opening, message, max_wait).await,
-            WebhookKind::RefundDue => self.enrich::<RefundDueData>(opening, message, max_wait).await,
-            WebhookKind::ShowingChanged => {
-                self.enrich::<ShowingChangedData>(opening, message, max_wait).await
-            }
-            WebhookKind::VisitorAdmitted => {
-                self.enrich::<VisitorAdmittedData>(opening, message, max_wait).await
-            }
+        is_rehearsal: bool,
+    ) -> Result<String, ViewNotReady> {
+        let lookup = Lookup { seat_names: &self.seat_names, opening, message };
+        let body = match message.kind {
+            WebhookKind::SeatsHeld => lookup.enrich::<SeatsHeldData>().await?,
+            WebhookKind::HoldReleased | WebhookKind::HoldExpired => lookup.enrich::<HoldEndedData>().await?,
+            WebhookKind::BookingConfirmed => lookup.enrich::<BookingConfirmedData>().await?,
+            WebhookKind::BookingCancelled => lookup.enrich::<BookingCancelledData>().await?,
+            WebhookKind::BookingMoved => lookup.enrich::<BookingMovedData>().await?,
+            WebhookKind::RefundDue => lookup.enrich::<RefundDueData>().await?,
+            WebhookKind::ShowingChanged => lookup.enrich::<ShowingChangedData>().await?,
+            WebhookKind::VisitorAdmitted => lookup.enrich::<VisitorAdmittedData>().await?,
             WebhookKind::HoldExtended
             | WebhookKind::BookingPaid
             | WebhookKind::RefundPaid
-            | WebhookKind::CodeReplaced => Some(message.body.clone()),
-        }
-    }
-
-    async fn enrich<D: SeatData>(
-        &self,
-        opening: &OpeningId,
-        message: &Message,
-        max_wait: Duration,
-    ) -> Option<String> {
-        // After a failed attempt, `serve` up to release 0.4.0 stored the body that it had sent, which has no fares. That
-        // is sent as it is, like a body that only a newer release can read.
-        let stored = serde_json::from_str::<Body<Map<String, Value>, StoredData<D>>>(&message.body).ok();
-        let Some(Body { attributes, data: StoredData { mut data, fares } }) =
-            stored.filter(|body| !body.data.data.has_places())
-        else {
-            return Some(message.body.clone());
+            | WebhookKind::CodeReplaced => message.body.clone(),
         };
-
-        let partition = self.seat_names.partition_of(opening);
-        let lookup = Lookup { seat_names: &self.seat_names, opening, message };
-        match data.add_details(&lookup, &fares).await {
-            Ok(()) => drop(self.unusable_since.lock().remove(&partition)),
-            // An old message waits too, because the view may have only just begun to rebuild.
-            Err(ViewNotReady) => {
-                let now = Timestamp::now();
-                let unusable_since = *self.unusable_since.lock().entry(partition).or_insert(now);
-                if now < message.since.max(unusable_since) + max_wait {
-                    return None;
-                }
-            }
-        }
-        Some(Body { attributes, data }.to_json())
+        Ok(if is_rehearsal { marked_as_rehearsal(body) } else { body })
     }
+}
+
+fn marked_as_rehearsal(body: String) -> String {
+    let Ok(mut parsed) = serde_json::from_str::<Body<Map<String, Value>, Map<String, Value>>>(&body) else {
+        return body;
+    };
+    parsed.data.insert("rehearsal".to_owned(), true.into());
+    parsed.to_json()
 }
 
 /// Reads what one message needs from the booking view.
@@ -135,6 +124,20 @@ struct Lookup<'a> {
 }
 
 impl Lookup<'_> {
+    async fn enrich<D: SeatData>(&self) -> Result<String, ViewNotReady> {
+        // After a failed attempt, `serve` up to release 0.4.0 stored the body that it had sent, which has no fares. That
+        // is sent as it is, like a body that only a newer release can read.
+        let stored = serde_json::from_str::<Body<Map<String, Value>, StoredData<D>>>(&self.message.body).ok();
+        let Some(Body { attributes, data: StoredData { mut data, fares } }) =
+            stored.filter(|body| !body.data.data.has_places())
+        else {
+            return Ok(self.message.body.clone());
+        };
+
+        data.add_details(self, &fares).await?;
+        Ok(Body { attributes, data }.to_json())
+    }
+
     async fn hall(&self, showing: &ShowingId) -> Result<Option<Arc<NamedHall>>, ViewNotReady> {
         including_event(self.message, self.seat_names.hall_of(self.opening, showing).await?)
     }
@@ -171,7 +174,7 @@ impl Lookup<'_> {
 trait SeatData: Serialize + DeserializeOwned {
     fn has_places(&self) -> bool;
 
-    /// Adds the fields that come from the booking view. After an error, it has added none.
+    /// Adds the fields that come from the booking view.
     async fn add_details(&mut self, lookup: &Lookup<'_>, fares: &Fares) -> Result<(), ViewNotReady>;
 }
 
@@ -187,10 +190,11 @@ impl SeatData for ShowingChangedData {
             return Ok(());
         }
 
-        let hall = seat_names.hall(opening, &self.plan).await?;
+        // A restore may have lost the plan, and waiting would not bring it back.
+        let hall = seat_names.find_hall(opening, &self.plan).await?;
         let venue = self.venue.as_deref();
         self.venue_name = names.venue(venue).map(ToOwned::to_owned);
-        self.hall_name = names.hall(venue, hall.id(&self.plan)).map(ToOwned::to_owned);
+        self.hall_name = hall.and_then(|hall| names.hall(venue, hall.id(&self.plan)).map(ToOwned::to_owned));
         Ok(())
     }
 }

@@ -1,5 +1,7 @@
 //! Builds webhook messages from events, as CloudEvents in structured JSON form.
 
+use std::time::Duration;
+
 use serde::{Deserialize, Serialize};
 use usher_events::ids::OpeningId;
 use usher_events::prices::Fares;
@@ -32,7 +34,7 @@ pub struct Message {
     pub kind: WebhookKind,
     /// The JSON request body.
     pub body: String,
-    /// When the message became pending: the event's time, or the time of the last redrive.
+    /// When the message became pending: the event's time, the last redrive, or the end of a long wait for the views.
     pub since: Timestamp,
     /// The number of failed delivery attempts.
     pub attempts: u32,
@@ -40,6 +42,13 @@ pub struct Message {
     pub refusals: u32,
     /// Why the last attempt failed.
     pub fault: Option<String>,
+}
+
+impl Message {
+    /// Whether the message has been pending for at least `duration`.
+    pub(super) fn is_older_than(&self, duration: Duration) -> bool {
+        self.since + duration <= Timestamp::now()
+    }
 }
 
 /// A message with its receiver and opening.

@@ -121,8 +121,11 @@ pub trait Outbox: Store {
         lease: Duration,
     ) -> Result<(), OutboxError>;
 
-    /// Releases a queue's lease. Its messages are due immediately.
-    async fn give_back(&self, queue: &DeliveryQueue) -> Result<(), OutboxError>;
+    /// Makes a queue's pending messages count as pending from now, with no failed attempt.
+    async fn restart_retries(&self, queue: &DeliveryQueue) -> Result<(), OutboxError>;
+
+    /// Releases a queue's lease. Its messages are due after `delay`.
+    async fn give_back(&self, queue: &DeliveryQueue, delay: Duration) -> Result<(), OutboxError>;
 
     /// Returns the status of an opening's delivery queues, in the order of the receivers.
     async fn lines(&self, opening: &OpeningId) -> Result<Vec<DeliveryQueueStatus>, OutboxError>;

@@ -73,6 +73,7 @@ fn visitor_payloads(located: &PositionedEvent) -> Vec<Payload> {
 fn admission(opening: &OpeningId, ticket: Ticket, number: u32, enter_by: Timestamp) -> VisitorAdmittedData {
     VisitorAdmittedData {
         opening: opening.clone(),
+        rehearsal: false,
         ticket,
         number,
         enter_by: enter_by.to_rfc3339(),
@@ -95,6 +96,7 @@ pub fn vacated_seats<'a>(entries: &[Entry<'a>]) -> &'a [SeatId] {
 fn showing_payload(opening: &OpeningId, showing: &Showing) -> Payload {
     let data = ShowingChangedData {
         opening: opening.clone(),
+        rehearsal: false,
         showing: showing.showing.clone(),
         title: showing.title.clone(),
         titles: showing.titles.clone(),
@@ -257,13 +259,25 @@ impl SaleChange<'_> {
     fn hold(&self) -> Option<HoldFields> {
         let ticket = self.entry.ticket?;
         let opening = self.located.opening.clone();
-        Some(HoldFields { opening, ticket, channel: ticket.channel(), hold: self.entry.hold? })
+        Some(HoldFields {
+            opening,
+            rehearsal: false,
+            ticket,
+            channel: ticket.channel(),
+            hold: self.entry.hold?,
+        })
     }
 
     fn booking(&self) -> Option<BookingFields> {
         let ticket = self.entry.ticket?;
         let opening = self.located.opening.clone();
-        Some(BookingFields { opening, ticket, channel: ticket.channel(), booking: self.entry.booking? })
+        Some(BookingFields {
+            opening,
+            rehearsal: false,
+            ticket,
+            channel: ticket.channel(),
+            booking: self.entry.booking?,
+        })
     }
 
     fn hall(&self) -> Option<SeatFields> {

@@ -361,10 +361,22 @@ impl Outbox for PostgresOutbox {
         Self::extend_lease(transaction, queue, lease).await
     }
 
-    async fn give_back(&self, queue: &DeliveryQueue) -> Result<(), OutboxError> {
+    async fn restart_retries(&self, queue: &DeliveryQueue) -> Result<(), OutboxError> {
+        let mut connection = self.connection().await?;
+        let mut transaction = Self::lock_queue(&mut connection, queue).await?;
+        let update = sqlx::query(
+            "UPDATE usher_webhooks.messages SET since = $3, attempts = 0, fault = NULL
+             WHERE receiver = $1 AND opening = $2 AND died_at IS NULL",
+        );
+        let update = update.bind(&queue.receiver).bind(queue.opening.as_str()).bind(Timestamp::now().0);
+        update.execute(&mut *transaction).await.map_err(outbox_error)?;
+        transaction.commit().await.map_err(outbox_error)
+    }
+
+    async fn give_back(&self, queue: &DeliveryQueue, delay: Duration) -> Result<(), OutboxError> {
         let mut connection = self.connection().await?;
         let transaction = Self::lock_queue(&mut connection, queue).await?;
-        Self::end_lease(transaction, queue, Duration::ZERO).await
+        Self::end_lease(transaction, queue, delay).await
     }
 
     async fn lines(&self, opening: &OpeningId) -> Result<Vec<DeliveryQueueStatus>, OutboxError> {

@@ -38,6 +38,9 @@ pub struct ReceiverConfig {
     /// Only these webhook types are sent; empty means all.
     #[serde(default)]
     pub types: Vec<WebhookKind>,
+    /// Whether the receiver also gets the webhooks of rehearsals.
+    #[serde(default)]
+    pub rehearsals: bool,
 }
 
 /// Why a receiver's configuration is invalid.
@@ -65,6 +68,7 @@ pub struct Receiver {
     pub(crate) url: Uri,
     prefixes: Vec<String>,
     kinds: Vec<WebhookKind>,
+    pub(crate) wants_rehearsals: bool,
     signers: RwLock<Vec<Webhook>>,
 }
 
@@ -107,7 +111,7 @@ impl Receiver {
     }
 
     fn new(config: ReceiverConfig) -> Result<Self, ReceiverConfigError> {
-        let ReceiverConfig { name, url, secrets, prefixes, types } = config;
+        let ReceiverConfig { name, url, secrets, prefixes, types, rehearsals } = config;
         let plain = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'_' | b'-');
         if !(1..=64).contains(&name.len()) || !name.bytes().all(plain) {
             return Err(ReceiverConfigError::Name(name));
@@ -117,9 +121,14 @@ impl Receiver {
         };
         let signers: Option<Vec<_>> = secrets.iter().map(signer_from_secret).collect();
         match signers {
-            Some(signers) if (1..=MAX_SECRETS).contains(&signers.len()) => {
-                Ok(Self { name, url, prefixes, kinds: types, signers: RwLock::new(signers) })
-            }
+            Some(signers) if (1..=MAX_SECRETS).contains(&signers.len()) => Ok(Self {
+                name,
+                url,
+                prefixes,
+                kinds: types,
+                wants_rehearsals: rehearsals,
+                signers: RwLock::new(signers),
+            }),
             _ => Err(ReceiverConfigError::Secrets(name)),
         }
     }
@@ -171,6 +180,7 @@ mod tests {
             secrets: vec![SECRET.into()],
             prefixes: Vec::new(),
             types: Vec::new(),
+            rehearsals: false,
         }
     }
 

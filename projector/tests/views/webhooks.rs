@@ -5,3 +5,4 @@ pub(crate) mod dispatchers;
 mod mock_receiver;
 pub(crate) mod outbox;
 pub(crate) mod restored_outbox;
+mod withheld;

@@ -100,7 +100,7 @@ impl View {
             Self::Booking => &[
                 "unavailable: openings' status, live updates, seat maps, holds, bookings, refunds and door lists",
                 "unavailable: sales figures, reports, the till, venues and search",
-                "new webhooks wait for up to a minute, and are then sent without seat labels and amounts",
+                "webhooks wait until the view is back",
                 "visitors cannot choose seats, and may lose their turn",
             ],
             Self::History => &[
@@ -120,6 +120,7 @@ impl View {
                 "unavailable: the public timetable, GET /v1/venues, /v1/showings, /v1/search and /v1/overlaps, and the till by key",
                 "unavailable: GET /v1/openings with `venue` or `current`, and the start page's times",
                 "incomplete: the SQL views till_by_key_v1 and till_by_key_v2",
+                "webhooks wait until the view is back",
             ],
             Self::Demand => &[
                 "unavailable: the Dashboard's counts of fans who asked to wait",

@@ -52,6 +52,7 @@ fn routes_with(dir: &Path, messages: Vec<UndeliveredMessage>) -> Router {
         secrets: vec![generate_secret()],
         prefixes: Vec::new(),
         types: Vec::new(),
+        rehearsals: false,
     };
     let file = dir.join("webhooks.redb");
     EmbeddedOutbox::restore(&file, &OutboxContents { messages, ..OutboxContents::default() }).unwrap();

@@ -1,7 +1,7 @@
 // @ts-check
 // The webhooks screen: each receiver's delivery status and dead letters.
 
-import { isReceiverFailing } from "./alarms.js";
+import { WAITING_FOR_VIEWS, isReceiverFailing } from "./alarms.js";
 import { button, html, redraw, table } from "../widgets/markup.js";
 import { number, formatShortTime, localizedTitle } from "../localization/localization.js";
 import { messages } from "./messages/monitoring.messages.js";
@@ -39,6 +39,7 @@ function receiverStatus(shell, receiver) {
   const { next, dead_count: dead } = receiver;
   if (!next) return dead > 0 ? messages.deliveredExceptRejected : messages.upToDate;
   if (!next.fault) return messages.delivering;
+  if (next.fault === WAITING_FOR_VIEWS) return messages.waitingForViews;
   const [since, attempts] = [formatShortTime(next.since, shell.zone), units.attempts(next.attempts)];
   return [
     messages.retryingSince(since, attempts),

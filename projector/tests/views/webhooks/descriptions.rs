@@ -13,8 +13,11 @@ use usher_events::time::Timestamp;
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::booking::{BookingReader, SeatNames};
+use usher_projector::directory::DirectoryReader;
 use usher_projector::store::Store;
-use usher_projector::webhooks::{DeliveryFailure, Dispatcher, Message, Outbox, Receiver, RetryPolicy};
+use usher_projector::webhooks::{
+    DeliveryFailure, Dispatcher, Message, MessageEnricher, Outbox, Receiver, RetryPolicy,
+};
 
 use crate::contents::every_event::every_event;
 use crate::contents::many_showings::showings_changed;
@@ -77,12 +80,16 @@ impl Delivery {
         Self { shop, outbox, receivers, _fixture: fixture }
     }
 
-    /// Delivers until the test ends. A webhook waits for `view` for up to `names_within`.
-    fn start(self, view: Arc<dyn BookingReader>, names_within: Duration) -> Self {
-        let policy = RetryPolicy { names_within, ..RetryPolicy::default() };
-        let dispatcher = Dispatcher::for_all(&self.outbox, &self.receivers, policy).unwrap().remove(0);
-        let names = Arc::new(SeatNames::new(view, 1));
-        tokio::spawn(dispatcher.with_seat_names(&names).run(CancellationToken::new()));
+    /// Delivers until the test ends.
+    fn start(self, view: Arc<MemoryBookings>) -> Self {
+        self.start_with(view.clone(), view)
+    }
+
+    fn start_with(self, view: Arc<dyn BookingReader>, directory: Arc<dyn DirectoryReader>) -> Self {
+        let dispatcher =
+            Dispatcher::for_all(&self.outbox, &self.receivers, RetryPolicy::default()).unwrap().remove(0);
+        let enricher = Arc::new(MessageEnricher::new(view, directory, 1));
+        tokio::spawn(dispatcher.with_enricher(&enricher).run(CancellationToken::new()));
         self
     }
 
@@ -124,7 +131,7 @@ async fn an_import_reports_each_changed_showing_with_the_names_of_that_time() {
         renamed(82, Some("Gangnam"), None, "Central"),
     ]]);
     let view = Arc::new(views_after_history(&history).await.bookings);
-    let delivery = Delivery::new(&history, 0).await.start(view, LONG_WAIT);
+    let delivery = Delivery::new(&history, 0).await.start(view);
 
     let describe = |body: &Value| {
         let data = &body["data"];
@@ -158,7 +165,7 @@ async fn an_import_reports_each_changed_showing_with_the_names_of_that_time() {
 async fn a_call_tells_the_shop_the_venue_with_its_name_the_showing_and_the_seats() {
     let history = ann_waits_and([renamed(69, Some("Gangnam"), None, "Station"), called(ANN, 1)]);
     let view = Arc::new(views_after_history(&history).await.bookings);
-    let delivery = Delivery::new(&history, 0).await.start(view, LONG_WAIT);
+    let delivery = Delivery::new(&history, 0).await.start(view);
 
     let first = async || delivery.shop.request_bodies.lock().unwrap().first().cloned().ok_or("none");
     let body = WAIT.until("the webhook", first).await;
@@ -184,6 +191,7 @@ async fn late_webhooks_have_the_labels_and_prices_from_before_later_hall_changes
     let database = PostgresFixture::new().await;
     let (memory, postgres) =
         (Arc::new(MemoryBookings::new(1)), Arc::new(PostgresBookings::new(database.pool.clone())));
+    let directory: Arc<dyn DirectoryReader> = memory.clone();
     let views: [(Arc<dyn Store>, Arc<dyn BookingReader>); 2] =
         [(memory.clone(), memory), (postgres.clone(), postgres)];
     for (store, view) in views {
@@ -194,7 +202,10 @@ async fn late_webhooks_have_the_labels_and_prices_from_before_later_hall_changes
             ["seats.held", "dearer", 50_000],
             ["hold.released", "dearer", 50_000],
         ]);
-        assert_eq!(Delivery::new(&history, 0).await.start(view, LONG_WAIT).holds(4).await, expected);
+        assert_eq!(
+            Delivery::new(&history, 0).await.start_with(view, Arc::clone(&directory)).holds(4).await,
+            expected
+        );
     }
     database.remove().await;
 }
@@ -221,7 +232,7 @@ async fn an_overdue_webhook_waits_for_a_view_that_is_being_rebuilt() {
     let history = history_of([first.concat(), hold_and_release(2)]);
     let view = Arc::new(MemoryBookings::new(1));
     apply_history(&*view, &history_of(first), 100).await;
-    let delivery = Delivery::new(&history, 0).await.start(view.clone(), LONG_WAIT);
+    let delivery = Delivery::new(&history, 0).await.start(view.clone());
     // The second hold, which the view lacks, is the next message after the second hall change.
     WAIT.until("the second hall change", async || delivery.shop.accepted().len() >= 4).await;
     apply_remaining(&*view, &history).await;
@@ -229,24 +240,14 @@ async fn an_overdue_webhook_waits_for_a_view_that_is_being_rebuilt() {
 }
 
 #[tokio::test]
-async fn a_webhook_that_the_view_does_not_reach_in_time_has_no_labels_instead_of_outdated_ones() {
-    let first = hall_changed("first", &["A1"], 10_000);
-    let booked = |mut events: Vec<Event>| {
-        let Event::BookingConfirmed(event) = booking_confirmed(ANN, hold_id(1), &["A1"], false) else {
-            unreachable!()
-        };
-        events[1] = BookingConfirmed { at: Timestamp(1_000), ..event }.into();
-        events
-    };
-    let history =
-        history_of([first.clone(), hall_changed("dearer", &["A1"], 50_000), booked(hold_and_release(1))]);
-    let view = Arc::new(MemoryBookings::new(1));
-    apply_history(&*view, &history_of([first]), 100).await;
-    let delivery = Delivery::new(&history, 0).await.start(view, Duration::from_millis(100));
-    assert_eq!(
-        delivery.holds(2).await,
-        json!([["seats.held", null, null], ["booking.confirmed", null, null]])
-    );
+async fn the_webhook_of_a_hall_that_a_restore_has_lost_does_not_wait_for_it() {
+    let rename = vec![renamed(80, Some("Gangnam"), None, "Station")];
+    let restored = history_of([rename.clone(), hall_changed("kept", &["A1"], 10_000)]);
+    let view = Arc::new(views_after_history(&restored).await.bookings);
+
+    let delivery =
+        Delivery::new(&history_of([rename, hall_changed("lost", &["A1"], 10_000)]), 0).await.start(view);
+    WAIT.until("the webhook", async || delivery.shop.accepted().len() == 1).await;
 }
 
 #[tokio::test]
@@ -254,12 +255,12 @@ async fn the_webhook_of_a_hold_that_a_restore_has_lost_does_not_wait_for_it() {
     let first = hall_changed("first", &["A1"], 10_000);
     let view = Arc::new(MemoryBookings::new(1));
     apply_history(&*view, &history_of([first.clone(), hold_and_release(2)]), 100).await;
-    let delivery = Delivery::new(&history_of([first, hold_and_release(1)]), 0).await.start(view, LONG_WAIT);
+    let delivery = Delivery::new(&history_of([first, hold_and_release(1)]), 0).await.start(view);
     assert_eq!(delivery.holds(2).await[0], json!(["seats.held", "first", 10_000]));
 }
 
 /// Ann holds A1 at a fare that the plan does not have. Also returns the booking view.
-async fn hold_for_a_youth() -> (Vec<LogEntry>, Arc<dyn BookingReader>) {
+async fn hold_for_a_youth() -> (Vec<LogEntry>, Arc<MemoryBookings>) {
     let Event::SeatsHeld(event) = held(ANN, hold_id(1), &["A1"]) else { unreachable!() };
     let fares = json!({"A1": {"ticket_type": "Youth", "price": {"amount": 7_000, "currency": "KRW"}}});
     let youth = SeatsHeld { at: Timestamp::now(), fares: serde_json::from_value(fares).unwrap(), ..event };
@@ -272,7 +273,7 @@ async fn hold_for_a_youth() -> (Vec<LogEntry>, Arc<dyn BookingReader>) {
 #[tokio::test]
 async fn a_retry_has_the_same_fares_as_the_first_attempt() {
     let (history, view) = hold_for_a_youth().await;
-    let delivery = Delivery::new(&history, 1).await.start(view, LONG_WAIT);
+    let delivery = Delivery::new(&history, 1).await.start(view);
     assert_eq!(delivery.holds(2).await, json!([["seats.held", "A", 7_000], ["seats.held", "A", 7_000]]));
 }
 
@@ -289,7 +290,7 @@ async fn a_body_that_release_0_4_0_stored_after_a_failed_attempt_keeps_its_price
     let sent = Message { body: body.to_string(), ..message };
     let failure = DeliveryFailure { fault: "answered 503".to_owned(), refused: false };
     delivery.outbox.failed(&queue, &sent, &failure, Duration::ZERO).await.unwrap();
-    assert_eq!(delivery.start(view, LONG_WAIT).holds(1).await, json!([["seats.held", "A", 7_000]]));
+    assert_eq!(delivery.start(view).holds(1).await, json!([["seats.held", "A", 7_000]]));
 }
 
 /// Delivers the webhooks of every event, as if they had been stored without `fields`. Returns their bodies.
@@ -302,7 +303,7 @@ async fn deliver_every_event_without(fields: &[&str]) -> Vec<Value> {
     let lease = async || delivery.outbox.take("shop", 1, LONG_WAIT).await.unwrap().remove(0);
     let queue = lease().await;
     let messages = delivery.outbox.next(&queue, 1_000).await.unwrap();
-    delivery.outbox.give_back(&queue).await.unwrap();
+    delivery.outbox.give_back(&queue, Duration::ZERO).await.unwrap();
 
     let failure = DeliveryFailure { fault: "answered 503".to_owned(), refused: false };
     for message in &messages {
@@ -312,7 +313,7 @@ async fn deliver_every_event_without(fields: &[&str]) -> Vec<Value> {
         delivery.outbox.failed(&lease().await, &stored, &failure, Duration::ZERO).await.unwrap();
     }
 
-    let delivery = delivery.start(view, LONG_WAIT);
+    let delivery = delivery.start(view);
     WAIT.until("all webhooks", async || delivery.shop.accepted().len() == messages.len()).await;
     delivery.shop.request_bodies.lock().unwrap().clone()
 }

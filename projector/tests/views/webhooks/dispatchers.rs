@@ -271,7 +271,7 @@ async fn webhook_pending_too_long_is_dead_lettered_even_on_server_errors() {
             let failure = usher_projector::webhooks::DeliveryFailure { fault: "x".into(), refused: false };
             outbox.bury(&queue, &message, &failure, Duration::ZERO).await.unwrap();
         }
-        outbox.give_back(&queue).await.unwrap();
+        outbox.give_back(&queue, Duration::ZERO).await.unwrap();
         assert_eq!(outbox.redrive("shop", &queue.opening).await.unwrap(), 3);
     }
     let dispatchers =

@@ -70,15 +70,19 @@ impl OutboxFixture {
     }
 }
 
-pub(crate) fn receivers(url: &str) -> Arc<Vec<Receiver>> {
-    let config = |name: &str| ReceiverConfig {
-        name: name.into(),
+pub(crate) fn receiver_config(url: &str) -> ReceiverConfig {
+    ReceiverConfig {
+        name: "shop".into(),
         url: url.into(),
         secrets: vec![SIGNING_SECRET.into()],
         prefixes: Vec::new(),
         types: Vec::new(),
-    };
-    Arc::new(Receiver::from_configs(vec![config("shop")]).unwrap())
+        rehearsals: false,
+    }
+}
+
+pub(crate) fn receivers(url: &str) -> Arc<Vec<Receiver>> {
+    Arc::new(Receiver::from_configs(vec![receiver_config(url)]).unwrap())
 }
 
 pub(crate) fn unreachable_receivers() -> Arc<Vec<Receiver>> {
@@ -107,7 +111,7 @@ async fn lease_only_queue(outbox: &dyn Outbox) -> DeliveryQueue {
 async fn pending_ids(outbox: &dyn Outbox) -> Vec<String> {
     let queue = lease_only_queue(outbox).await;
     let messages = outbox.next(&queue, 1_000).await.unwrap();
-    outbox.give_back(&queue).await.unwrap();
+    outbox.give_back(&queue, Duration::ZERO).await.unwrap();
     messages.into_iter().map(|message| message.id).collect()
 }
 
@@ -232,10 +236,10 @@ async fn delivery_queue_is_leased_to_one_dispatcher_at_a_time() {
         assert_eq!(outbox.take("shop", 9, LEASE_DURATION).await.unwrap(), []);
         assert_eq!(outbox.take("somebody", 9, LEASE_DURATION).await.unwrap(), []);
         let message = outbox.next(&queue, 1).await.unwrap().pop().unwrap();
-        outbox.give_back(&queue).await.unwrap();
+        outbox.give_back(&queue, Duration::ZERO).await.unwrap();
         // The released lease is no longer valid.
         assert_eq!(outbox.delivered(&queue, &message, LEASE_DURATION).await, Err(OutboxError::Lost));
-        assert_eq!(outbox.give_back(&queue).await, Err(OutboxError::Lost));
+        assert_eq!(outbox.give_back(&queue, Duration::ZERO).await, Err(OutboxError::Lost));
         let next = lease_only_queue(&*outbox).await;
         assert_eq!(outbox.next(&next, 1).await.unwrap(), [message]);
         fixture.remove().await;
@@ -317,7 +321,7 @@ async fn dead_letter_does_not_block_the_queue_and_is_first_again_when_redriven()
         let queue = lease_only_queue(&*outbox).await;
         let message = outbox.next(&queue, 1).await.unwrap().pop().unwrap();
         outbox.bury(&queue, &message, &delivery_failure("answered 400", true), LEASE_DURATION).await.unwrap();
-        outbox.give_back(&queue).await.unwrap();
+        outbox.give_back(&queue, Duration::ZERO).await.unwrap();
         assert_eq!(pending_ids(&*outbox).await, all[1..]);
 
         let state = outbox.lines(&opening()).await.unwrap().pop().unwrap();
@@ -347,7 +351,7 @@ async fn pending_messages_and_dead_letters_survive_a_restart() {
         let messages = outbox.next(&queue, 2).await.unwrap();
         outbox.delivered(&queue, &messages[0], LEASE_DURATION).await.unwrap();
         outbox.bury(&queue, &messages[1], &delivery_failure("no", true), LEASE_DURATION).await.unwrap();
-        outbox.give_back(&queue).await.unwrap();
+        outbox.give_back(&queue, Duration::ZERO).await.unwrap();
         drop(outbox);
 
         let outbox = fixture.open(&unreachable_receivers()).await;
@@ -382,7 +386,7 @@ async fn rebuilding_views_does_not_resend_webhooks() {
     for message in outbox.next(&queue, 2).await.unwrap() {
         outbox.delivered(&queue, &message, LEASE_DURATION).await.unwrap();
     }
-    outbox.give_back(&queue).await.unwrap();
+    outbox.give_back(&queue, Duration::ZERO).await.unwrap();
     let left = pending_ids(&*outbox).await;
     assert_eq!(left.len(), 1);
 

@@ -62,7 +62,7 @@ async fn deliver_webhooks(outbox: &Arc<dyn Outbox>, limit: usize) -> Vec<u32> {
             let body: Value = serde_json::from_str(&message.body).unwrap();
             delivered.push(body["data"]["seats"][0].as_str().unwrap().parse().unwrap());
         }
-        outbox.give_back(&queue).await.unwrap();
+        outbox.give_back(&queue, Duration::ZERO).await.unwrap();
     }
     delivered
 }
