@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 use serde_json::{Map, Value};
+use usher_events::json;
 use usher_events::plan::Seating;
 use usher_events::policy::{Join, Policy};
+use usher_events::text::shorten_quotes;
 use usher_events::time::Timestamp;
 
 use super::target_opening::TITLE;
@@ -13,7 +15,8 @@ use super::target_opening::TITLE;
 /// The request body that would schedule an opening, and the parts of it that simulated visitors need.
 #[derive(Debug, Clone)]
 pub struct DraftOpening {
-    body: Map<String, Value>,
+    /// A JSON object. It stays text until it is sent, because a `Value` takes many times the memory.
+    body: String,
     pub(super) policy: Policy,
     pub(super) showings: Vec<String>,
     /// The venue of each showing that names one.
@@ -44,25 +47,31 @@ impl DraftOpening {
     }
 
     pub fn parse(json: &str) -> Result<Self, String> {
-        let body: Map<String, Value> = serde_json::from_str(json).map_err(|error| error.to_string())?;
+        json::check_syntax(json).map_err(|error| error.to_string())?;
+        if !json.trim_start().starts_with('{') {
+            return Err("expected an object".to_owned());
+        }
         let DraftOutline { policy, plans, showings } =
-            DraftOutline::deserialize(&body).map_err(|error| error.to_string())?;
+            json::read(json.as_bytes()).map_err(|error| error.to_string())?;
         let mut seats = 0;
         for Showing { showing, plan, .. } in &showings {
-            let hall =
-                plans.get(plan).ok_or_else(|| format!("the plan of showing `{showing}` is missing"))?;
+            let hall = plans
+                .get(plan)
+                .ok_or_else(|| shorten_quotes(format_args!("the plan of showing `{showing}` is missing")))?;
             seats += hall.seats().count();
         }
         if seats == 0 {
             return Err("there is no showing with seats".to_owned());
         }
 
-        let is_left_out = |rule: &str| body.get("policy").is_none_or(|stated| stated[rule].is_null());
+        let stated = json::member(json, "policy").unwrap_or_default();
+        let is_left_out = |rule: &str| json::member(stated, rule).is_none_or(|value| value == "null");
         let policy = policy.with_api_defaults(true, is_left_out);
 
         let venues =
             showings.iter().filter_map(|one| Some((one.showing.clone(), one.venue.clone()?))).collect();
         let showings = showings.into_iter().map(|one| one.showing).collect();
+        let body = json.to_owned();
         Ok(Self { body, policy, showings, venues, seats: u32::try_from(seats).unwrap_or(u32::MAX) })
     }
 
@@ -78,7 +87,7 @@ impl DraftOpening {
 
     /// Returns the request body with the rehearsal's title and times, and with `rules` overriding the draft's policy.
     pub(super) fn rehearsal_body(&self, opens_at: Timestamp, closes_at: Timestamp, rules: &Value) -> Value {
-        let mut body = self.body.clone();
+        let mut body: Map<String, Value> = serde_json::from_str(&self.body).unwrap_or_default();
         let all = [body.get("policy"), Some(rules)].into_iter().flatten().filter_map(Value::as_object);
         let mut policy: Map<String, Value> = all.flat_map(Map::clone).collect();
         // Drop rules that cannot be rehearsed. Simulated visitors book once, and no shop issues their claims
