@@ -51,6 +51,12 @@ pub enum KeySetError {
     /// Fetching the key set from its URL failed.
     #[error("{0}")]
     Fetch(String),
+    /// The URL is plain HTTP to another host.
+    #[error(
+        "`jwks` is plain http to another host, so anybody on the path could join as any person: use an https URL or \
+         a file"
+    )]
+    Unencrypted,
     /// The TLS client could not be initialised.
     #[error("TLS: {0}")]
     Tls(#[from] rustls::Error),
@@ -185,11 +191,7 @@ impl KeySet {
         let (source, refresh_interval) = if is_url {
             let url = location.parse().map_err(|fault| KeySetError::Fetch(format!("{location}: {fault}")))?;
             if is_unencrypted_remote(&url) {
-                warn!(
-                    issuer = name,
-                    "the issuer's keys are fetched over plain http from another host: an on-path attacker can join \
-                     as anybody; set `jwks` to an https URL or a file"
-                );
+                return Err(KeySetError::Unencrypted);
             }
             (KeySetSource::Url(location.to_owned(), Box::new(Fetcher::new()?)), URL_REFRESH_INTERVAL)
         } else {
@@ -360,17 +362,16 @@ mod tests {
     }
 
     #[test]
-    fn only_plain_http_to_a_remote_host_counts_as_unencrypted() {
-        let is_in_clear = |url: &str| is_unencrypted_remote(&url.parse().unwrap());
+    fn plain_http_is_accepted_only_for_loopback_urls() {
         for url in
             ["http://shop.example/", "http://10.0.0.7/", "http://[2001:db8::7]/", "http://127.0.0.1.example/"]
         {
-            assert!(is_in_clear(url), "{url}");
+            assert!(matches!(KeySet::new("shop", url), Err(KeySetError::Unencrypted)), "{url}");
         }
         for url in
             ["https://shop.example/", "http://localhost:80/", "http://127.0.0.2/", "http://[::1]:8080/"]
         {
-            assert!(!is_in_clear(url), "{url}");
+            assert!(KeySet::new("shop", url).is_ok(), "{url}");
         }
     }
 

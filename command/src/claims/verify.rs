@@ -35,7 +35,7 @@ pub struct IssuerConfig {
     /// The audience (`aud`) that claims must name. If empty, they must name the opening's id.
     #[serde(default)]
     pub audience: String,
-    /// The file path or URL of the issuer's public keys.
+    /// The file path or URL of the issuer's public keys. A URL is `https`, or `http` to a loopback address.
     pub jwks: String,
 }
 
