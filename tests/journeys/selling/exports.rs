@@ -68,10 +68,24 @@ async fn a_months_export_has_only_the_chosen_tables_and_that_months_business_day
         ("--table booked_seats", "choose from booked_seats_v2"),
         ("--from 2031-03-01T10:00", "expected a day"),
         ("--from 2031-03-02 --to 2031-03-01", "is after --to"),
+        ("--from 2031-04-01 --table bookings_v1", "not overwrite (booked_seats_v3.jsonl, openings_v1.jsonl)"),
     ] {
         let arguments = format!("{export} {flags}");
         let mut refused = Process::start(&Vec::from_iter(arguments.split_whitespace()), &environment);
         assert_ne!(refused.exited().await, Some(0));
         assert!(refused.output().contains(cause), "{}", refused.output());
     }
+    let bookings = std::fs::read_to_string(out.path().join("bookings_v1.jsonl")).unwrap();
+    assert!(bookings.contains("first"), "a refused export must change no file: {bookings}");
+
+    // Tables in another format and the user's own files are no obstacle, and stay.
+    let others = ["till_v2.csv", "budget_v2.jsonl"].map(|name| out.path().join(name));
+    others.iter().for_each(|file| std::fs::write(file, "").unwrap());
+    succeeds(&Vec::from_iter(march.split_whitespace()), &environment).await;
+    assert!(others.iter().all(|file| file.exists()));
+
+    std::fs::write(out.path().join("sales_v1.jsonl"), "").unwrap();
+    let mut refused = Process::start(&Vec::from_iter(export.split_whitespace()), &environment);
+    assert_eq!(refused.exited().await, Some(2), "an earlier release's table must be refused too");
+    assert!(refused.output().contains("(sales_v1.jsonl)"), "{}", refused.output());
 }

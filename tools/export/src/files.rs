@@ -14,6 +14,10 @@ use usher_http::as_of::AsOf;
 
 use super::{Options, csv, json_lines};
 
+/// Tables that only earlier releases wrote.
+const RETIRED_TABLES: [&str; 5] =
+    ["booked_seats_v1", "evenings_v1", "sales_v1", "sell_through_v2", "showings_v1"];
+
 pub(super) type WriteResult<T = ()> = Result<T, Box<dyn Error + Send + Sync>>;
 
 /// Writes one table in one format.
@@ -36,6 +40,25 @@ pub(super) fn file_name(table: &str, format: Format) -> String {
         Format::Jsonl => "jsonl",
     };
     format!("{table}.{extension}")
+}
+
+/// Refuses a directory with tables that the export would not overwrite. They would look like a part of it, but can be
+/// of another period or opening.
+pub(super) fn check_no_other_tables(options: &Options) -> Result<(), AuditError> {
+    let source = TableSource::default();
+    let unselected = source.tables().map(|table| table.name).filter(|name| !options.selection.includes(name));
+    let files = unselected.chain(RETIRED_TABLES).map(|table| file_name(table, options.format));
+    let mut others = Vec::from_iter(files.filter(|file| options.out.join(file).exists()));
+    if others.is_empty() {
+        return Ok(());
+    }
+
+    others.sort_unstable();
+    let cause = format!(
+        "has tables of an earlier export that this one would not overwrite ({}): delete them, or pass another --out",
+        others.join(", ")
+    );
+    Err(file_error(&options.out, cause))
 }
 
 fn file_error(path: &Path, error: impl std::fmt::Display) -> AuditError {

@@ -35,13 +35,15 @@ pub struct Options {
     selection: Selection,
     #[arg(long, value_enum, default_value = "parquet")]
     format: Format,
-    /// Output directory, with one file per table. Existing files of the same names are overwritten.
+    /// Output directory, with one file per table. Existing files of the same names are overwritten. It must have no
+    /// other tables in this format.
     #[arg(long, value_name = "DIR")]
     out: PathBuf,
 }
 
 /// Writes the selected tables, and prints a summary of the files.
 pub async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
+    files::check_no_other_tables(&options)?;
     write_tables(config, &options).await.map(|summary| terminal::print(&summary))
 }
 

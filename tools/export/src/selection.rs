@@ -47,15 +47,17 @@ impl Selection {
         }
     }
 
+    pub(super) fn includes(&self, table: &str) -> bool {
+        self.tables.is_empty() || self.tables.iter().any(|it| it == table)
+    }
+
     /// Returns the selected tables of an opening, with only the rows of the period.
     pub(super) fn tables<'a>(&'a self, opening: &'a TableSource) -> impl Iterator<Item = Table<'a>> {
         let has_period = self.from.is_some() || self.to.is_some();
         let days = self.from.unwrap_or(BusinessDay::MIN)..=self.to.unwrap_or(BusinessDay::MAX);
         let period = has_period.then(|| OpeningPeriod::new(opening, days));
 
-        let is_selected =
-            |table: &Table<'_>| self.tables.is_empty() || self.tables.iter().any(|it| it == table.name);
-        opening.tables().filter(is_selected).map(move |table| match &period {
+        opening.tables().filter(|table| self.includes(table.name)).map(move |table| match &period {
             Some(period) => period.limit(table),
             None => table,
         })
