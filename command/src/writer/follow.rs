@@ -176,7 +176,14 @@ impl Follower {
         if self.instructions.changed().await.is_err() {
             return;
         }
-        self.report_end_offset().await;
+        let end = self.report_end_offset().await;
+
+        // The writer discards a snapshot that is ahead of the log. Reading from it would fail, and halt the partition.
+        let is_within_log = |order: &FollowInstruction| order.start_offset.is_none_or(|from| from <= end);
+        if self.instructions.wait_for(is_within_log).await.is_err() {
+            return;
+        }
+
         loop {
             let order = *self.instructions.borrow_and_update();
             let ended = match order.start_offset {
@@ -189,14 +196,14 @@ impl Follower {
         }
     }
 
-    /// Sends the writer the end offset that it must reach before it may take over.
-    async fn report_end_offset(&self) {
+    /// Sends the writer the end offset that it must reach before it may take over, and returns it.
+    async fn report_end_offset(&self) -> Offset {
         let mut warned = false;
         loop {
             match self.log.end(self.partition).await {
                 Ok(end) => {
                     drop(self.inbox.send(WriterInput::CatchUpTo(self.partition, end)));
-                    return;
+                    return end;
                 }
                 Err(fault) => {
                     if !warned {

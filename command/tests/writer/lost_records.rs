@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use tokio::sync::watch;
-use usher_command::writer::{Owner, Reply, WriterConfig, WriterThreads};
+use usher_command::writer::{Owner, PartitionState, Reply, Snapshots, WriterConfig, WriterThreads};
 use usher_events::time::Timestamp;
 use usher_log::record::{Offset, Record, StoredRecord};
 use usher_log::{AppendReport, Log, LogReader, Partition, ReadError, ReportSink};
@@ -112,6 +112,26 @@ async fn an_owner_stops_although_its_next_records_refill_the_lost_offset() {
     let owner = owner_with_a_join(&log).await;
     log.lose_last_record();
     assert_stops(&owner).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_snapshot_of_a_longer_log_does_not_keep_a_new_instance_from_owning_the_partition() {
+    let (longer, directory) = (LossyLog::default(), tempfile::tempdir().unwrap());
+    let owner = owner_with_a_join(&longer).await;
+    tokio::task::spawn_blocking(move || owner.stop()).await.unwrap();
+    let mut state = PartitionState::default();
+    for stored in longer.records.borrow().iter() {
+        state.fold(stored.clone()).unwrap();
+    }
+    let snapshots = Snapshots::in_directory(directory.path().to_owned());
+    snapshots.save(0, state).unwrap();
+
+    let restored = LossyLog { refuses_reads_beyond_end: true, ..LossyLog::default() };
+    let config = WriterConfig::new(1, "http://restored".to_owned(), draw_keys("k"));
+    let config = WriterConfig { snapshots: Some(snapshots), ..config };
+    let threads = WriterThreads::start(config, Arc::new(restored)).unwrap();
+    threads.set_wanted_partitions(&[0]);
+    WAIT.until("the takeover", async || threads.writers().owner(&opening()) == Owner::Me).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

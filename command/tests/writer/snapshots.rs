@@ -56,6 +56,19 @@ fn a_snapshot_of_another_log_is_not_used() {
 }
 
 #[test]
+fn a_snapshot_whose_last_offset_has_no_record_is_not_used() {
+    let mut cluster = TestCluster::with_open_opening();
+    let late = cluster.add_node(config());
+    let snapshot = snapshot_of_another_log();
+    let after_the_gap = cluster.log.records(0, snapshot.position, usize::MAX);
+    cluster.partition(late).resume(snapshot);
+
+    let now = cluster.now;
+    cluster.partition(late).on_records_read(after_the_gap, now, 7);
+    assert_eq!(cluster.partition(late).next_read_offset(), 0);
+}
+
+#[test]
 fn a_snapshot_beyond_the_end_of_the_log_is_not_used() {
     let mut cluster = TestCluster::new(1);
     cluster.partition(0).resume(snapshot_of_another_log());

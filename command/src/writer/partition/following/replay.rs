@@ -64,17 +64,17 @@ impl Replay {
         state.position - u64::from(self.has_unverified_snapshot)
     }
 
-    /// Verifies the snapshot if `batch` starts at its last record. Tenure ids are random, so no other log has
-    /// the same fencing token at the same offset.
+    /// Verifies the snapshot if `batch` starts at its last record, and fails if the log has a gap there. Tenure ids
+    /// are random, so no other log has the same fencing token at the same offset.
     pub(super) fn verify_snapshot(
         &mut self,
         batch: &[DecodedRecord],
         state: &PartitionState,
     ) -> Result<(), ForeignSnapshotError> {
         let Some(DecodedRecord { stored: first, .. }) = batch.first() else { return Ok(()) };
-        if self.has_unverified_snapshot && first.offset == self.next_read_offset(state) {
+        if self.has_unverified_snapshot && first.offset >= self.next_read_offset(state) {
             self.has_unverified_snapshot = false;
-            if Some(first.record.stamp()) != state.last {
+            if first.offset >= state.position || Some(first.record.stamp()) != state.last {
                 return Err(ForeignSnapshotError);
             }
         }
