@@ -23,6 +23,7 @@ mod priority;
 mod reads;
 mod reply;
 mod reply_to;
+mod settled_time;
 mod snapshots;
 mod stalls;
 mod start;
@@ -41,8 +42,9 @@ pub use partition::{
 };
 pub(crate) use priority::ByPriority;
 pub use priority::Priority;
-pub use reads::{QueueReceipt, Read, ReadValue};
+pub use reads::{EndTime, QueueReceipt, Read, ReadValue};
 pub use reply::Reply;
+pub use settled_time::SettledTime;
 #[cfg(feature = "servers")]
 pub use snapshots::shared::{SharedSnapshotError, SharedSnapshots};
 pub use snapshots::{SnapshotLoadGuard, Snapshots};

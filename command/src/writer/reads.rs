@@ -5,12 +5,11 @@ use std::sync::Arc;
 
 use parking_lot::Mutex;
 use usher_events::event::TicketState;
-use usher_events::ids::{Hash, Ticket};
+use usher_events::ids::{Hash, OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_opening::{Opening, Refusal};
 
-use super::evicted::EvictedOpening;
-use super::{OpeningWithChainHead, Priority};
+use super::{OpeningWithChainHead, PartitionState, Priority, SettledTime};
 
 type Reader<V> = dyn Fn(&OpeningWithChainHead) -> Result<V, Refusal> + Send;
 
@@ -22,8 +21,8 @@ pub struct Read<V> {
     reader: Box<Reader<V>>,
     /// Whether the value stays true, so that any instance that has caught up with the log may give it at once.
     is_final: Option<fn(&V) -> bool>,
-    /// Gets the value without reloading an evicted opening.
-    from_evicted: Option<fn(&EvictedOpening) -> V>,
+    /// Gets the value from the confirmed state, without reloading an evicted opening.
+    from_state: Option<fn(&PartitionState, &OpeningId) -> Option<V>>,
 }
 
 impl<V> Read<V> {
@@ -36,13 +35,7 @@ impl<V> Read<V> {
         priority: Priority,
         reader: impl Fn(&OpeningWithChainHead) -> Result<V, Refusal> + Send + 'static,
     ) -> Self {
-        Self {
-            priority,
-            proves_ownership: false,
-            reader: Box::new(reader),
-            is_final: None,
-            from_evicted: None,
-        }
+        Self { priority, proves_ownership: false, reader: Box::new(reader), is_final: None, from_state: None }
     }
 
     /// Makes the reply wait for one more record, which proves that the value is current.
@@ -79,12 +72,26 @@ impl Read<QueueReceipt> {
     }
 }
 
-impl Read<Timestamp> {
+/// When an opening is over, and the time to compare that with before a step that cannot be undone.
+#[derive(Debug, Clone, Copy)]
+pub struct EndTime {
+    /// The start of the last showing or, without showings, the closing time.
+    pub over_at: Timestamp,
+    /// The jumps in the time of the opening's partition.
+    pub settled: SettledTime,
+}
+
+impl Read<EndTime> {
     /// Reads when the opening is over. The task that expires subject keys asks that of every opening hourly, so an
     /// evicted opening stays on disk.
     pub fn end_time() -> Self {
-        let read = Self::new(Priority::High, |opening| Ok(opening.over_at()));
-        Self { from_evicted: Some(|evicted| evicted.over_at), ..read.proving_ownership() }
+        let unconfirmed = Self::new(Priority::High, |_| Err(Refusal::UnknownOpening));
+        Self {
+            from_state: Some(|state, opening| {
+                Some(EndTime { over_at: state.over_at(opening)?, settled: state.settled_time })
+            }),
+            ..unconfirmed.proving_ownership()
+        }
     }
 }
 
@@ -107,7 +114,7 @@ pub(super) trait AnyRead: Send {
     fn run_if_final(&self, confirmed: &OpeningWithChainHead) -> bool;
 
     /// Returns whether the value could be read without reloading the opening.
-    fn run_on_evicted(&self, evicted: &EvictedOpening) -> bool;
+    fn run_on_state(&self, confirmed: &PartitionState, opening: &OpeningId) -> bool;
 }
 
 impl fmt::Debug for dyn AnyRead {
@@ -144,7 +151,7 @@ impl<V: Send> AnyRead for TypedRead<V> {
         (self.read.reader)(confirmed).ok().filter(is_final).map(|value| self.keep(value)).is_some()
     }
 
-    fn run_on_evicted(&self, evicted: &EvictedOpening) -> bool {
-        self.read.from_evicted.map(|read| self.keep(read(evicted))).is_some()
+    fn run_on_state(&self, confirmed: &PartitionState, opening: &OpeningId) -> bool {
+        self.read.from_state.and_then(|read| read(confirmed, opening)).map(|value| self.keep(value)).is_some()
     }
 }

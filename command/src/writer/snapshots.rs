@@ -26,7 +26,7 @@ use super::state::PartitionState;
 
 /// The snapshot version. Increment it when folding or the serialised state changes. Snapshots of other
 /// versions are ignored.
-const SNAPSHOT_VERSION: u32 = 2;
+const SNAPSHOT_VERSION: u32 = 3;
 /// The minimum number of new log records that justifies a snapshot. Fewer replay almost instantly.
 const MIN_NEW_RECORDS: u64 = 100_000;
 

@@ -14,6 +14,7 @@ use usher_opening::{ApplyError, EventEnvelope, Numbering, Opening};
 use super::evicted::EvictedOpening;
 use super::halls::SharedHalls;
 use super::keys::LoggedKeys;
+use super::settled_time::SettledTime;
 
 const DAY_MS: i64 = 24 * 3_600 * 1_000;
 
@@ -124,6 +125,7 @@ pub struct PartitionState {
     pub archived: HashMap<OpeningId, ArchivedOpening>,
     /// The day of the newest record, in days since the Unix epoch.
     pub(super) day: i64,
+    pub(super) settled_time: SettledTime,
     /// The fencing cursor, which determines whether the next record is valid.
     pub cursor: Cursor,
     /// The next offset to fold.
@@ -186,6 +188,10 @@ impl PartitionState {
             return Ok(verdict);
         };
 
+        // A takeover that repeats an earlier one's time says nothing about its writer's clock.
+        if matches!(&*event, Event::WriterClaimed(takeover) if takeover.at != self.taken_over_at) {
+            self.settled_time.apply_takeover(event.at());
+        }
         self.archive_expired(event.at());
         match (&*event, record.key) {
             (Event::WriterClaimed(event), _) => {
@@ -237,13 +243,14 @@ impl PartitionState {
     /// On the first record of each day, drops the openings that were already archived a day before `at`, and
     /// returns their ids. The extra day ensures that no instance's clock still considers them live.
     pub(super) fn archive_expired(&mut self, at: Timestamp) -> Vec<OpeningId> {
+        self.settled_time.apply_record(at);
         let day = at.0.div_euclid(DAY_MS);
         if day <= self.day {
             return Vec::new();
         }
         self.day = day;
 
-        let yesterday = Timestamp(at.0 - DAY_MS);
+        let yesterday = Timestamp(self.settled_time.at(at).0 - DAY_MS);
         let over = self.openings.extract_if(|_, chained| chained.opening.is_archived(yesterday));
         let forget = |(opening, OpeningWithChainHead { opening: aggregate, seq, chain, .. }): (
             OpeningId,
@@ -263,6 +270,14 @@ impl PartitionState {
 
         self.halls.drop_unused(self.evicted.values().map(EvictedOpening::halls));
         archived_ids
+    }
+
+    /// The end time of an opening that is in memory, evicted or archived.
+    pub(super) fn over_at(&self, opening: &OpeningId) -> Option<Timestamp> {
+        let in_memory = self.openings.get(opening).map(|chained| chained.opening.over_at());
+        in_memory
+            .or_else(|| self.evicted.get(opening).map(|evicted| evicted.over_at))
+            .or_else(|| self.archived.get(opening).map(|archived| archived.over_at))
     }
 
     /// Whether the opening exists, in memory or evicted.

@@ -21,11 +21,10 @@ impl<T> Partition<T> {
         self.outputs.push(Output::Reply(submitted.reply_to, reply));
     }
 
-    /// Runs a read on an evicted opening if that needs no reload. Otherwise returns `submitted`.
-    pub(super) fn read_evicted(&mut self, submitted: Submission<T>) -> Option<Submission<T>> {
+    /// Runs a read that needs no working copy of its opening. Otherwise returns `submitted`.
+    pub(super) fn read_from_state(&mut self, submitted: Submission<T>) -> Option<Submission<T>> {
         let Submission::Read(read) = submitted else { return Some(submitted) };
-        let evicted = self.confirmed_state.evicted.get(&read.opening);
-        if !evicted.is_some_and(|evicted| read.read.run_on_evicted(evicted)) {
+        if !read.read.run_on_state(&self.confirmed_state, &read.opening) {
             return Some(Submission::Read(read));
         }
 
