@@ -16,6 +16,7 @@ mod outages;
 mod priority;
 mod refusal_counts;
 mod replies;
+mod sales_pause;
 mod shared_snapshots;
 mod snapshots;
 mod takeover;

@@ -310,7 +310,7 @@ events! {
         RefusalsCounted { 1 in format 1 },
         WriterClaimed { 1 in format 1 },
         WriterAlive { 1 in format 1 },
-        KeysChanged { 1 in format 3 },
+        KeysChanged { 1 in format 3, 2 in format 5 if formats::key_changes_need_5 },
     }
 }
 

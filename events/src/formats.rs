@@ -5,7 +5,7 @@
 //! written only once every instance supports that format. [`event`](crate::event) declares each version's
 //! format, and this module has the longer conditions. `docs/reference/formats.md` lists the first commit of each format.
 
-use crate::event::{OpeningScheduled, PolicyChanged};
+use crate::event::{KeysChanged, OpeningScheduled, PolicyChanged};
 use crate::plan::Showing;
 use crate::policy::{Phase, Policy};
 
@@ -18,6 +18,9 @@ pub const HALL_CHECKS: u32 = 5;
 
 /// The first format in which the writer calls the visitors who wait for a venue.
 pub const VENUE_WAITS: u32 = 5;
+
+/// The first format that records the pause after a restore.
+pub const SALES_PAUSES: u32 = 5;
 
 /// The highest `max_tickets` that is supported by builds that read only formats up to 3. They would refuse the
 /// additional joins of a larger queue, and report them as violations in an audit.
@@ -65,6 +68,10 @@ pub(crate) fn schedule_needs_3(event: &OpeningScheduled) -> bool {
 
 pub(crate) fn schedule_needs_5(event: &OpeningScheduled) -> bool {
     event.rehearsal.is_some() || !event.halls.is_empty() || event.showings.iter().any(showing_needs_5)
+}
+
+pub(crate) fn key_changes_need_5(event: &KeysChanged) -> bool {
+    event.changes.iter().any(|change| change.action.concerns_sales())
 }
 
 pub(crate) fn policy_change_needs_2(event: &PolicyChanged) -> bool {

@@ -1,4 +1,4 @@
-//! Changes to a deployment's keys. They belong to no opening and contain no secret.
+//! Changes to a deployment's keys, and the pause of its sales. They belong to no opening and contain no secret.
 
 use serde::{Deserialize, Serialize};
 
@@ -45,6 +45,61 @@ pub enum KeyAction {
     Created { name: String, role: String, sha256: Hash, prefixes: Vec<String> },
     /// A signing key came into use.
     Published { signs: KeyPurpose, id: String, public_key: String },
+    /// Records may have been lost, so sales stopped. `pause` numbers the deployment's pauses from 1.
+    SalesPaused { pause: u32 },
+    /// An operator ended this pause and all earlier ones.
+    SalesResumed { pause: u32 },
+}
+
+impl KeyAction {
+    /// Whether this begins or ends a pause of sales.
+    pub fn concerns_sales(&self) -> bool {
+        matches!(self, Self::SalesPaused { .. } | Self::SalesResumed { .. })
+    }
+}
+
+/// Whether sales are paused after a restore. Changes can be applied in any order, and any number of times.
+///
+/// The pause travels with the key changes, because a restore cannot append to the log: the next incremental backup
+/// continues at the same offsets.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct SalesPause {
+    last_begun: u32,
+    last_ended: u32,
+    ended_at: Timestamp,
+}
+
+impl SalesPause {
+    /// Applies `change`, if it concerns the pause.
+    pub fn apply(&mut self, change: &KeyChange) {
+        match change.action {
+            KeyAction::SalesPaused { pause } => self.last_begun = self.last_begun.max(pause),
+            KeyAction::SalesResumed { pause } if pause > self.last_ended => {
+                (self.last_ended, self.ended_at) = (pause, change.at);
+            }
+            _ => {}
+        }
+    }
+
+    /// Whether sales are paused.
+    pub fn is_active(self) -> bool {
+        self.last_begun > self.last_ended
+    }
+
+    /// When the last pause ended, or 0 if none has.
+    pub fn ended_at(self) -> Timestamp {
+        self.ended_at
+    }
+
+    /// The action that pauses sales, unless they are paused.
+    pub fn action_to_begin(self) -> Option<KeyAction> {
+        (!self.is_active()).then_some(KeyAction::SalesPaused { pause: self.last_ended.saturating_add(1) })
+    }
+
+    /// The action that resumes sales, if they are paused.
+    pub fn action_to_end(self) -> Option<KeyAction> {
+        self.is_active().then_some(KeyAction::SalesResumed { pause: self.last_begun })
+    }
 }
 
 /// What a signing key signs.

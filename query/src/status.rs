@@ -13,7 +13,8 @@ mod sold_out;
 use std::hash::{DefaultHasher, Hasher};
 use std::sync::{Arc, OnceLock};
 
-use usher_events::event::TicketState;
+use tokio::sync::watch;
+use usher_events::event::{SalesPause, TicketState};
 use usher_events::ids::OpeningId;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
@@ -134,7 +135,7 @@ impl CachedStatus {
         })
     }
 
-    /// Whether visitors are still admitted, given the seats that are left.
+    /// Whether visitors are still admitted, given the seats that are left and a pause of sales.
     pub(crate) fn is_admitting(&self) -> bool {
         is_admitting(&self.queue_status, &self.inventory)
     }
@@ -185,6 +186,11 @@ impl CachedStatus {
 }
 
 impl QueryState {
+    /// Makes each status tell whether sales are paused after a restore. Only the first call has an effect.
+    pub fn follow_sales_pause(&self, pause: watch::Receiver<SalesPause>) {
+        drop(self.sales_pause.set(pause));
+    }
+
     /// Returns an opening's queue status with the requested freshness.
     pub(crate) async fn queue_status(
         &self,
@@ -213,7 +219,9 @@ impl QueryState {
         let Some(status) = &line.value.status else { return Ok((None, line.position)) };
         let previous =
             previous_status.map(|previous_status| previous_status.inventory.clone()).unwrap_or_default();
-        let inventory = self.inventory(opening, partition, line.position, &status.policy, previous).await;
+        let mut inventory = self.inventory(opening, partition, line.position, &status.policy, previous).await;
+        inventory.are_sales_paused = self.sales_pause.get().is_some_and(|pause| pause.borrow().is_active())
+            && inventory.halls.as_ref().is_none_or(|halls| !halls.showings.value.showings.is_empty());
         let position = inventory.status_position(line.position);
         let as_of = AsOf::one(partition, position);
         let (line, pace) = (Arc::clone(status), line.value.admission_rate);

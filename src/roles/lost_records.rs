@@ -11,6 +11,7 @@ use tokio_util::sync::CancellationToken;
 use tracing::{debug, error, info, warn};
 use usher_config::Config;
 use usher_http::server::Readiness;
+use usher_keys::{KeyStore, POLL_INTERVAL};
 use usher_log::record::Offset;
 use usher_log::{Log, Partition, ReadError};
 use usher_projector::lost_records::{ProtectedTopic, booking_checkpoints, damaged_partitions, lost_changes};
@@ -192,10 +193,38 @@ pub(super) async fn list(config: &Config, accept: bool) -> Result<(), RoleError>
     printed.map_err(|error| other_error(format!("standard output: {error}")))?;
 
     if accept {
+        pause_sales(&KeyStore::Database(pool.clone())).await?;
         ProtectedTopic::new(pool, &config.kafka.topic).accept_loss(&damaged).await.map_err(other_error)?;
-        info!(partitions = ?damaged, listed = count, "accepted the loss; restart all `command` instances");
+        info!(
+            partitions = ?damaged,
+            listed = count,
+            "accepted the loss and paused sales: restart all `command` instances, book the lost seats again, and \
+             resume sales in the console"
+        );
     } else {
-        warn!(partitions = ?damaged, listed = count, "the log lacks records that the booking view has; if commands are refused, add --accept to resume");
+        warn!(partitions = ?damaged, listed = count, "the log lacks records that the booking view has; if commands are refused, save the list and add --accept");
     }
+    Ok(())
+}
+
+/// Pauses sales, and gives the running instances time to notice, because they accept commands again once the loss is
+/// accepted.
+async fn pause_sales(store: &KeyStore) -> Result<(), RoleError> {
+    // The roles would take a register with only the pause for complete, and accept revoked keys.
+    let mut register = store.read().await.map_err(other_error)?.ok_or_else(|| {
+        other_error(
+            "cannot pause sales, because the key store is empty: run `usher migrate` with kafka.brokers set",
+        )
+    })?;
+    if register.sales_pause().is_active() {
+        return Ok(());
+    }
+
+    register.pause_sales("projector lost-records");
+    let stored = store.merge(&register).await;
+    stored
+        .map_err(|error| other_error(format!("cannot pause sales, so the loss is not accepted: {error}")))?;
+
+    tokio::time::sleep(2 * POLL_INTERVAL).await;
     Ok(())
 }

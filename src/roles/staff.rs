@@ -7,6 +7,7 @@ mod extracts;
 mod keys;
 mod plan_checks;
 mod rehearsals;
+mod sales_pause;
 mod schedule_checks;
 mod vitals;
 
@@ -95,6 +96,10 @@ impl StaffRoutes {
     ) -> Result<(Router, OpenApi), RoleError> {
         let registrar = Arc::clone(&self.registrar);
         let keys = self.registrar.keys.clone();
+        if let Some(views) = &self.views {
+            views.follow_sales_pause(registrar.sales_pause());
+        }
+
         // Fail only for a file store: a damaged key file will not recover, whereas a sale can continue
         // without the database.
         if let (Err(error), KeyStore::Directory(_)) =
@@ -107,6 +112,7 @@ impl StaffRoutes {
         );
 
         let routes = vitals::routes(&self, config, layers, stop)
+            .merge(sales_pause::routes(Arc::clone(&self.registrar)))
             .merge(keys::routes(self.registrar))
             .merge(extracts::routes(
                 keys.clone(),

@@ -131,6 +131,10 @@ impl WriterThread {
         loop {
             let inputs = self.inbox.take(MAX_INPUTS_PER_BATCH, self.time_until_next_step());
             let now = self.read_clock();
+            let sales_pause = self.writers.sales_pause();
+            for partition in &mut self.partitions {
+                partition.set_sales_pause(sales_pause, now, rand::random());
+            }
             for input in inputs {
                 self.handle_input(input, now);
             }

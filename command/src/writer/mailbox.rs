@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot, watch};
-use usher_events::event::{Beacon, KeyChange, KeysChanged};
+use usher_events::event::{Beacon, KeyChange, KeysChanged, SalesPause};
 use usher_events::ids::{Actor, OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_log::Partition as PartitionId;
@@ -80,6 +80,7 @@ struct WritersInner {
     mailboxes: Vec<Mailbox>,
     presence: Arc<Presence>,
     logged_keys: watch::Sender<Option<LoggedKeys>>,
+    sales_pause: Mutex<SalesPause>,
     is_log_reachable: OnceLock<watch::Receiver<bool>>,
     remote_asker: OnceLock<RemoteAsker>,
 }
@@ -149,6 +150,7 @@ impl Writers {
                 mailboxes,
                 presence,
                 logged_keys: watch::Sender::default(),
+                sales_pause: Mutex::default(),
                 is_log_reachable: OnceLock::new(),
                 remote_asker: OnceLock::new(),
             }),
@@ -287,7 +289,22 @@ impl Writers {
     }
 
     pub(super) fn update_keys(&self, update: impl FnOnce(&mut Option<LoggedKeys>) -> bool) {
-        self.shared.logged_keys.send_if_modified(update);
+        // A logged pause takes effect here, because the key register may be waiting for a database that is down.
+        if self.shared.logged_keys.send_if_modified(update)
+            && let Some(logged) = &*self.shared.logged_keys.borrow()
+        {
+            self.note_sales_pauses(&logged.changes);
+        }
+    }
+
+    /// Makes the writers obey the pauses of sales that `changes` begin or end.
+    pub fn note_sales_pauses(&self, changes: &[KeyChange]) {
+        let mut pause = self.shared.sales_pause.lock();
+        changes.iter().for_each(|change| pause.apply(change));
+    }
+
+    pub(super) fn sales_pause(&self) -> SalesPause {
+        *self.shared.sales_pause.lock()
     }
 
     /// Asks the writer to append API key changes, if this instance owns their partition. Once they are

@@ -18,12 +18,14 @@ mod outages;
 mod outputs;
 mod ownership;
 mod read;
+mod sales_pause;
 mod signals;
 mod submission;
 mod timers;
 
 use std::sync::Arc;
 
+use usher_events::event::SalesPause;
 use usher_events::time::Timestamp;
 use usher_log::Partition as PartitionId;
 use usher_log::tenure::{Cursor, TenureState};
@@ -65,6 +67,9 @@ pub struct Partition<T> {
     recovery: Recovery,
     renewal: Renewal,
     log_silence: LogSilence,
+    sales_pause: SalesPause,
+    /// When this writer last looked for visitors whose turn the pause threatens.
+    pause_checked_at: Timestamp,
     backlog: Backlog<T>,
     working_set: WorkingSet,
     reservations: Reservations,
@@ -96,6 +101,8 @@ impl<T> Partition<T> {
             recovery: Recovery::default(),
             renewal: Renewal::default(),
             log_silence: LogSilence::default(),
+            sales_pause: SalesPause::default(),
+            pause_checked_at: Timestamp(0),
             backlog: Backlog::new(),
             working_set: WorkingSet::default(),
             reservations: Reservations::default(),
@@ -124,6 +131,7 @@ impl<T> Partition<T> {
 
     /// Runs the takeovers, timers and timeouts that are due.
     pub fn tick(&mut self, now: Timestamp, random: u64) {
+        self.extend_turns_during_pause(now);
         self.advance_ownership(now, random);
         if self.is_deciding() {
             self.run_timers(now);
@@ -136,6 +144,7 @@ impl<T> Partition<T> {
     pub fn next_tick(&self) -> Timestamp {
         let mut next = self.backlog.next_timeout().min(self.replies.next_timeout());
         next = next.min(self.linger.deadline().unwrap_or(Timestamp::MAX));
+        next = next.min(self.next_pause_check_at().unwrap_or(Timestamp::MAX));
         if self.is_serving() && self.pipeline.is_empty() {
             next = next.min(self.next_renewal_at().unwrap_or(Timestamp::MAX));
         }

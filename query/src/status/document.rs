@@ -238,6 +238,11 @@ pub(crate) struct StatusDocument<'a> {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false, example = false)]
     held_up: bool,
+    /// True while sales are paused after a restore, if the opening has showings; otherwise omitted. Nobody is admitted
+    /// automatically, and only staff can take seats. Visitors keep their places and turns.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false, example = false)]
+    sales_paused: bool,
     /// True if every showing is cancelled; otherwise omitted.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false, example = false)]
@@ -300,9 +305,10 @@ impl<'a> StatusDocument<'a> {
     }
 }
 
-/// Whether visitors are still admitted, given the seats that are left.
+/// Whether visitors are still admitted, given the seats that are left and a pause of sales.
 pub(super) fn is_admitting(status: &OpeningStatus, inventory: &Inventory) -> bool {
-    inventory.seats_left == SeatsLeft::ForAnybody || !status.policy.only_while_seats_last
+    !inventory.are_sales_paused
+        && (inventory.seats_left == SeatsLeft::ForAnybody || !status.policy.only_while_seats_last)
 }
 
 pub(crate) fn is_presale(policy: &Policy) -> bool {
@@ -350,7 +356,8 @@ pub(super) fn status_document<'a>(
         seats_unknown: halls.is_none(),
         sold_out: inventory.is_sold_out(),
         only_wheelchair_spaces: inventory.seats_left == SeatsLeft::WheelchairSpaces,
-        held_up: is_held_up(status, now),
+        held_up: is_held_up(status, now) && !inventory.are_sales_paused,
+        sales_paused: inventory.are_sales_paused,
         cancelled,
         ended: inventory.seats_left == SeatsLeft::NoShowings && !cancelled,
         last_showing_at: halls

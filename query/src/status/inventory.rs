@@ -21,6 +21,8 @@ pub(super) struct Inventory {
     /// `None` if this instance has never been able to read the seat counts and showings.
     pub(super) halls: Option<HallSummary>,
     pub(super) seats_left: SeatsLeft,
+    /// Whether the opening has showings, and sales are paused after a restore.
+    pub(super) are_sales_paused: bool,
     /// `None` until the directory has told.
     is_rehearsal: Option<bool>,
     only_reserved_cache: OnlyReservedCache,

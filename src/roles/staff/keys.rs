@@ -87,14 +87,14 @@ impl KeysParams {
     }
 }
 
-fn authorize_key_manager(keys: &Keys, headers: &HeaderMap) -> Result<KeyConfig, Problem> {
+pub(super) fn authorize_key_manager(keys: &Keys, headers: &HeaderMap) -> Result<KeyConfig, Problem> {
     let caller = keys.caller(headers)?;
     caller.authorize(Right::Keys, None)?;
     Ok(caller.staff()?.config().clone())
 }
 
 /// Refuses a key that another instance has just revoked, so that it cannot create a new key.
-fn ensure_not_revoked(register: &KeyRegister, key: &KeyConfig) -> Result<(), Problem> {
+pub(super) fn ensure_not_revoked(register: &KeyRegister, key: &KeyConfig) -> Result<(), Problem> {
     if register.revoked().contains_key(&key.sha256) {
         Err(Problem::unauthorized("this key was revoked"))
     } else {

@@ -22,7 +22,7 @@ async fn after_partitions_are_added_copying_the_log_to_a_new_topic_loses_no_sale
     roles.stop().await;
     site.assert_refuses("usher migrate", "Partitions were added");
 
-    site.run(&move_log);
+    assert!(!site.run(&move_log).contains("sales are paused"));
     let roles = site.start_roles().await;
     site.verify_earlier_sales_and_sell(&roles).await;
 }

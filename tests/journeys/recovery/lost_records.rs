@@ -10,6 +10,7 @@ use uuid::Uuid;
 
 use super::RECOVERY_DOC;
 use super::restored_views::{assert_sold, sell_seat};
+use super::resuming::resume_sales;
 use super::site::{OperatorShell, shell_blocks};
 use crate::failures::outages::wait_for_component_error;
 use crate::support::machine;
@@ -105,6 +106,9 @@ async fn sales_stop_after_a_broker_loses_records_until_an_operator_has_the_list_
     drop((command, projector));
     let roles = site.start_roles().await;
     let client = roles.api_client("gala");
+    usher_testing::until("the pause", async || client.query("", "").await.body["sales_paused"] == true).await;
+    let url = roles.command_process().url();
+    usher_testing::until("sales to resume", async || resume_sales(&url, OPERATOR_KEY).await == 200).await;
     assert_sold(&client, &sell_seat(&client, "S4").await, &["S1", "S2", "S4"]).await;
     assert_code_is_unknown(&client, &lost_code.body["code"]).await;
     let typed = Some(json!({"reference": listed[0]["reference"]}));

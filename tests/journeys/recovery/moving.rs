@@ -116,6 +116,7 @@ async fn a_backup_restores_an_opening_after_disk_loss() {
     shop.accept();
     let usher = Process::start(&["serve"], &environment(&again));
     usher.ready().await;
+    assert_eq!(super::resuming::resume_sales(&usher.url(), OPERATOR_KEY).await, 200);
     assert_scenario_continues(&recorded, |opening| at(&usher, opening), &shop).await;
 }
 

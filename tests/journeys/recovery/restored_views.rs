@@ -6,6 +6,7 @@ use usher_log::partition::partition_of;
 use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, send_validated, succeeds};
 use uuid::Uuid;
 
+use super::resuming::resume_sales;
 use crate::support::machine;
 use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
@@ -57,6 +58,7 @@ async fn query_role_returns_503_during_a_view_rebuild_and_then_omits_lost_bookin
     );
     let command = Process::start(&["command"], &deployment.environment);
     command.ready().await;
+    WAIT.until("sales to resume", async || resume_sales(&command.url(), OPERATOR_KEY).await == 200).await;
     let doors = ApiClient::new(vec![command.url()], roles.query.url(), "gala");
     sell_seat(&doors, "S3").await;
     let last = sell_seat(&doors, "S4").await;

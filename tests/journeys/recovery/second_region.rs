@@ -4,8 +4,9 @@ use std::time::{Duration, Instant};
 
 use usher_events::event::Event;
 use usher_events::time::Timestamp;
-use usher_testing::{Process, Stack, Visitor, succeeds};
+use usher_testing::{OPERATOR_KEY, Process, Stack, Visitor, succeeds, until};
 
+use super::resuming::resume_sales;
 use crate::support::crowd::VisitorLoad;
 use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
@@ -49,8 +50,11 @@ async fn failover_to_a_second_region_loses_only_the_last_seconds() {
     let acknowledged = load.abort().await;
     follow.kill();
 
-    succeeds(&["log", "copy", "--from", &copy, "--to", "kafka"], &log_of(&second)).await;
+    succeeds(&["migrate"], &second.environment).await;
+    succeeds(&["log", "copy", "--from", &copy, "--to", "kafka"], &second.environment).await;
     let roles = RoleProcesses::start(&second, 2).await;
+    until("sales to resume", async || resume_sales(&roles.commands[0].url(), OPERATOR_KEY).await == 200)
+        .await;
     let doors = roles.api_client("premiere-2026");
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
     let again_after = begun.elapsed();

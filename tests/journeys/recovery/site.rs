@@ -5,8 +5,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use usher_testing::{ApiClient, OPERATOR_KEY, Process, binary};
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, binary, until};
 
+use super::resuming::resume_sales;
 use crate::setup::smoke::{SmokeTarget, SmokeTest};
 use crate::support::servers::Deployment;
 
@@ -46,6 +47,8 @@ pub(super) struct OperatorShell {
     operator_key: String,
     smoke_test: SmokeTest,
     sale_count: usize,
+    /// Whether a command has said that sales are paused, and they have not been resumed since.
+    must_resume: bool,
 }
 
 impl OperatorShell {
@@ -58,6 +61,7 @@ impl OperatorShell {
             operator_key: OPERATOR_KEY.to_owned(),
             smoke_test,
             sale_count: 0,
+            must_resume: false,
         }
     }
 
@@ -123,6 +127,7 @@ impl OperatorShell {
             .filter(|line| line.starts_with("USHER_"))
             .filter_map(|line| line.split_once('='));
         self.settings = settings.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+        self.must_resume |= printed.contains("sales are paused");
         Ok(printed)
     }
 
@@ -163,8 +168,14 @@ impl OperatorShell {
         RunningUsher { processes, log_location: "kafka".to_owned() }
     }
 
-    /// Checks the QR codes, receipts and keys of all earlier sales, then runs the smoke test.
+    /// Checks the QR codes, receipts and keys of all earlier sales, then runs the smoke test. Resumes sales first if a
+    /// restore has asked for that.
     pub(super) async fn verify_earlier_sales_and_sell(&mut self, running: &RunningUsher) {
+        if std::mem::take(&mut self.must_resume) {
+            let url = running.command_process().url();
+            until("sales to resume", async || resume_sales(&url, &self.operator_key).await == 200).await;
+        }
+
         let option = |name, sale| format!("--{name}={}", self.path(&format!("sale-{sale}.json")).display());
         let options: Vec<_> = (0..self.sale_count)
             .map(|sale| option("verify", sale))

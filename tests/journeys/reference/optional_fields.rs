@@ -36,6 +36,7 @@ const ONE_SIDED: &[(&str, &str)] = &[
     ("StatusDocument.held_up", "needs a seat window that stays full for 30 seconds"),
     ("StatusDocument.only_wheelchair_spaces", "needs a sale that is otherwise sold out"),
     ("StatusDocument.rehearsal", "needs a rehearsal"),
+    ("StatusDocument.sales_paused", "needs a restore"),
     ("StatusDocument.seats_stale", "needs an outage of Postgres"),
     ("StatusDocument.seats_unknown", "needs an outage of Postgres"),
     ("TicketAnswer.waits_for", "needs a wait for a venue"),

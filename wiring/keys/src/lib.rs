@@ -1,5 +1,5 @@
-//! The key register: API keys that were created or revoked, and the public halves of signing keys. It is
-//! stored in the log, and in a store that roles without Kafka can read.
+//! The key register: API keys that were created or revoked, the public halves of signing keys, and the pauses of sales
+//! after restores. It is stored in the log, and in a store that roles without Kafka can read.
 //!
 //! Start with [`KeyRegister`] for the data and [`Registrar`] for its synchronisation.
 
@@ -11,4 +11,4 @@ mod sync;
 
 pub use self::register::{KeyAuditEntry, KeyRegister};
 pub use self::store::{KeyRegisterError, KeyStore, LOCK_FILE, REGISTER_FILE};
-pub use self::sync::{LogWriterContext, Registrar};
+pub use self::sync::{LogWriterContext, POLL_INTERVAL, Registrar};

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use usher_events::event::{KeyAction, KeyChange, KeyPurpose};
+use usher_events::event::{KeyAction, KeyChange, KeyPurpose, SalesPause};
 use usher_events::ids::{Hash, OpeningId};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::auth::KeyConfig;
@@ -79,6 +79,31 @@ impl KeyRegister {
         })
     }
 
+    pub fn sales_pause(&self) -> SalesPause {
+        let mut pause = SalesPause::default();
+        self.pause_changes().for_each(|change| pause.apply(&change));
+        pause
+    }
+
+    /// The beginnings and ends of pauses, which sort after all other changes.
+    pub(super) fn pause_changes(&self) -> impl Iterator<Item = KeyChange> {
+        let changes = self.0.range(KeyAction::SalesPaused { pause: 0 }..);
+        changes.map(|(action, act)| KeyChange { at: act.at, by: act.by.clone(), action: action.clone() })
+    }
+
+    /// Stops sales to visitors and channels until an operator resumes them.
+    pub fn pause_sales(&mut self, by: &str) {
+        if let Some(action) = self.sales_pause().action_to_begin() {
+            self.record(action, by);
+        }
+    }
+
+    pub fn resume_sales(&mut self, by: &str) {
+        if let Some(action) = self.sales_pause().action_to_end() {
+            self.record(action, by);
+        }
+    }
+
     pub fn publish(&mut self, signs: KeyPurpose, PublicKey { id, x }: PublicKey) {
         self.record(KeyAction::Published { signs, id, public_key: x }, "usher");
     }
@@ -114,6 +139,9 @@ struct StoredRegister {
     made: Vec<StoredCreatedKey>,
     withdrawn: Vec<StoredRevokedKey>,
     other: Vec<KeyChange>,
+    /// Kept apart from `other`, in which 0.9.0 would fail on an unknown action.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pauses: Vec<KeyChange>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -135,7 +163,7 @@ struct StoredRevokedKey {
 
 impl From<StoredRegister> for KeyRegister {
     fn from(stored: StoredRegister) -> Self {
-        let mut register = Self::from_iter(stored.other);
+        let mut register = Self::from_iter(stored.other.into_iter().chain(stored.pauses));
         for StoredCreatedKey { name, kind, sha256, prefixes, act } in stored.made {
             register.0.insert(KeyAction::Created { name, role: kind, sha256, prefixes }, act);
         }
@@ -159,6 +187,9 @@ impl From<KeyRegister> for StoredRegister {
                 }
                 KeyAction::Published { .. } | KeyAction::Removed { .. } | KeyAction::Destroyed { .. } => {
                     stored.other.push(KeyChange { at: act.at, by: act.by, action })
+                }
+                KeyAction::SalesPaused { .. } | KeyAction::SalesResumed { .. } => {
+                    stored.pauses.push(KeyChange { at: act.at, by: act.by, action })
                 }
             }
         }

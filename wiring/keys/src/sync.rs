@@ -6,11 +6,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use parking_lot::Mutex;
+use tokio::sync::watch;
 use tokio::time::timeout;
 use tracing::{info, warn};
 use usher_command::http::CommandState;
 use usher_command::writer::LoggedKeys;
-use usher_events::event::{KeyAction, KeyPurpose};
+use usher_events::event::{KeyAction, KeyPurpose, SalesPause};
 use usher_http::auth::{Key, Keys};
 use usher_http::key_ring::PublicKey;
 use usher_http::problem::Problem;
@@ -18,7 +19,8 @@ use usher_http::server::Readiness;
 
 use super::{KeyRegister, KeyRegisterError, KeyStore};
 
-const POLL_INTERVAL: Duration = Duration::from_secs(2);
+/// How often each instance reads the store.
+pub const POLL_INTERVAL: Duration = Duration::from_secs(2);
 /// The poll interval while API keys are refused because the revocations are not loaded.
 const RETRY_INTERVAL: Duration = Duration::from_millis(200);
 const STORE_TIMEOUT: Duration = Duration::from_secs(5);
@@ -45,7 +47,7 @@ impl LogWriterContext {
 
     fn active_keys(&self) -> KeyRegister {
         let mut active = KeyRegister::default();
-        for key in self.state.receipts.iter().flat_map(|keys| keys.ring().active()) {
+        for key in self.state.receipts.ring().active() {
             active.publish(KeyPurpose::Receipts, key);
         }
         if let Some(key) = &self.generated_pass_key {
@@ -71,6 +73,7 @@ pub struct Registrar {
     pub store: KeyStore,
     log_writer: Option<LogWriterContext>,
     state: Mutex<RegisterState>,
+    sales_pause: watch::Sender<SalesPause>,
     /// The sources at the last synchronisation that left nothing to do.
     settled_sources: Mutex<Option<SourceVersions>>,
     /// The names that were reported as belonging to two keys.
@@ -106,9 +109,15 @@ impl Registrar {
             store,
             log_writer,
             state: Mutex::default(),
+            sales_pause: watch::Sender::default(),
             settled_sources: Mutex::default(),
             reported_names: Mutex::default(),
         })
+    }
+
+    /// Watches whether sales are paused after a restore.
+    pub fn sales_pause(&self) -> watch::Receiver<SalesPause> {
+        self.sales_pause.subscribe()
     }
 
     fn register(&self) -> KeyRegister {
@@ -129,15 +138,30 @@ impl Registrar {
         known.register.add(other.changes());
         known.has_all_revocations |= is_complete;
         let register = &known.register;
+        self.enforce_sales_pause(register);
         if let Some(LogWriterContext { state, .. }) = &self.log_writer {
             state.passes.ring().retain(register.verification_keys(KeyPurpose::Passes));
-            if let Some(receipts) = &state.receipts {
-                receipts.ring().retain(register.verification_keys(KeyPurpose::Receipts));
-            }
+            state.receipts.ring().retain(register.verification_keys(KeyPurpose::Receipts));
         }
         if known.has_all_revocations {
             let created = register.created().into_iter().map(|(key, _)| key);
             self.keys.set_runtime_keys(created, register.revoked().into_keys().collect());
+        }
+    }
+
+    fn enforce_sales_pause(&self, register: &KeyRegister) {
+        if let Some(LogWriterContext { state, .. }) = &self.log_writer {
+            state.writers.note_sales_pauses(&Vec::from_iter(register.pause_changes()));
+        }
+
+        let pause = register.sales_pause();
+        match (self.sales_pause.send_replace(pause).is_active(), pause.is_active()) {
+            (false, true) => warn!(
+                "sales are paused after a restore: resume them in the console (docs/operate/recovery.md, \"Resuming \
+                 sales after a restore\")"
+            ),
+            (true, false) => info!("sales have resumed"),
+            _ => {}
         }
     }
 

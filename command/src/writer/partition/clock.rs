@@ -60,6 +60,7 @@ impl<T> Partition<T> {
         self.rivals.forget_times();
         self.log_silence = LogSilence::default();
         self.recovery = Recovery::default();
+        self.pause_checked_at = Timestamp(0);
         if self.tenure.is_active() {
             self.look_for_successor(now, random);
             self.end_tenure(now);

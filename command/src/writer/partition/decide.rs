@@ -101,11 +101,11 @@ impl<T> Partition<T> {
             Submission::Question(question) => return self.answer(question, now),
             of_an_opening => of_an_opening,
         };
+        let Some(submitted) = self.read_from_state(submitted) else { return };
         if let Some(refusal) = self.missing_opening_refusal(&submitted) {
             return self.refuse(submitted, refusal, now);
         }
 
-        let Some(submitted) = self.read_evicted(submitted) else { return };
         let Some(submitted) = self.reload_for(submitted, now) else { return };
         if !self.run_due_timers(submitted.opening(), now) {
             self.service_seats(submitted.opening(), now);
@@ -144,6 +144,10 @@ impl<T> Partition<T> {
             && self.try_timer_command(&opening, command, now)
         {
             decision = self.working_copy(&opening).opening.decide(&submitted.request);
+        }
+
+        if matches!(&decision, Ok(Decision::Accepted(event)) if self.is_forbidden_by_pause(event)) {
+            decision = Err(Refusal::SalesPaused);
         }
 
         let mut found = None;

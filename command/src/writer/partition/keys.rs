@@ -1,9 +1,11 @@
 //! Records API key changes in the log, and publishes those that the log contains.
 
 use std::collections::BTreeSet;
+use std::sync::atomic::Ordering;
 
 use tracing::error;
 use usher_events::event::{Event, KeyChange, KeysChanged, WriterAlive};
+use usher_events::formats;
 use usher_events::time::Timestamp;
 use usher_log::record::Record;
 
@@ -26,6 +28,10 @@ impl<T> Partition<T> {
         let logged: BTreeSet<_> =
             self.confirmed_state.keys.changes.iter().map(|change| &change.action).collect();
         changes.retain(|change| !logged.contains(&change.action));
+        // Older instances would stop at a pause. The key store keeps it until they are gone.
+        if self.config.format.load(Ordering::Relaxed) < formats::SALES_PAUSES {
+            changes.retain(|change| !change.action.concerns_sales());
+        }
         let is_empty = changes.is_empty();
         let is_last = changes.len() <= MAX_CHANGES_PER_EVENT;
         changes.truncate(MAX_CHANGES_PER_EVENT);

@@ -11,7 +11,7 @@ use tracing::warn;
 use usher_events::time::Timestamp;
 
 pub(super) use self::recovery::Recovery;
-pub(super) use self::renewal::Renewal;
+pub(super) use self::renewal::{RENEWAL_INTERVAL_S, Renewal};
 pub(super) use self::silence::LogSilence;
 use super::Partition;
 
@@ -55,7 +55,7 @@ impl<T> Partition<T> {
         }
     }
 
-    /// When the takeover must be repeated, because visitors are or were cut off.
+    /// When the takeover must be repeated, because visitors are or were cut off, or sales paused.
     pub(super) fn next_renewal_at(&self) -> Option<Timestamp> {
         self.renewal.due_at().filter(|_| self.may_take_over())
     }

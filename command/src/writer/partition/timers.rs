@@ -45,12 +45,19 @@ impl<T> Partition<T> {
             return true;
         }
 
+        let is_paused = self.sales_pause.is_active();
         for _ in 0..MAX_TIMERS_PER_PASS {
             let chained = self.working_copy(opening);
             let at = now.max(chained.last_at);
             let command = match chained.opening.due(at) {
                 None => {
                     let due = chained.opening.next_due(at);
+                    self.working_set.set_timer(opening, due);
+                    return true;
+                }
+                // Admitting is the last timer, so no other is due.
+                Some(DueTimer::Decide(Command::AdmitNext)) if is_paused && chained.opening.has_showings() => {
+                    let due = chained.opening.next_due_without_admissions(at);
                     self.working_set.set_timer(opening, due);
                     return true;
                 }
@@ -110,8 +117,12 @@ impl<T> Partition<T> {
     /// Appends an event with the refusal counts of each opening whose counting began at or before `cutoff`.
     pub(super) fn record_refusals(&mut self, cutoff: Timestamp, now: Timestamp) {
         while let Some((opening, command)) = self.refusal_counts.take(cutoff) {
-            // The opening may have been archived since the refusals were counted.
-            if self.has_opening(&opening) && self.reload_if_evicted(&opening, now) {
+            // The opening may have been archived since the refusals were counted. If a wrong clock only makes it seem
+            // so, a record with that time would make it final.
+            if self.has_opening(&opening)
+                && self.reload_if_evicted(&opening, now)
+                && !self.working_copy(&opening).opening.is_archived(now)
+            {
                 self.decide_timer(&opening, command, now);
             }
         }

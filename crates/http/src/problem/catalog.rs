@@ -167,6 +167,9 @@ problem_types! {
             for seats while the sale is not open to everyone, or visitors need them.",
         remedy: "Choose another showing, or retry later. `reason` says what is in the way. Existing holds can still be booked.",
         fields: {"reason": "visitors-waiting"};
+    SalesPaused = CONFLICT "sales-paused" "Sales are paused",
+        cause: "The log was restored or has lost records, so free seats may belong to lost bookings. Only staff can take seats.",
+        remedy: "Retry once the status no longer has `sales_paused`. The visitor keeps their turn, and existing holds can be booked.";
     QueueFirst = UNAUTHORIZED "queue-first" "Waiting room",
         cause: "The gate protects this site, and the visitor has not been admitted.",
         remedy: "Open `waiting_room` in a browser.";
@@ -368,7 +371,7 @@ problem_types! {
         cause: "Redis or Postgres cannot be read. Commands still work.",
         remedy: "Retry after `Retry-After`.";
     ViewFilling = SERVICE_UNAVAILABLE "view-filling" "Service temporarily unavailable",
-        cause: "A view is being rebuilt from the log.",
+        cause: "A view is being rebuilt from the log, or has stalled and may lack what was requested.",
         remedy: "Retry after `Retry-After`.";
     TooManyListeners = SERVICE_UNAVAILABLE "too-many-listeners" "Service temporarily unavailable",
         cause: "The instance has reached its limit of event streams.",

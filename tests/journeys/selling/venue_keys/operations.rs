@@ -51,7 +51,7 @@ fn access_to(operation: &str) -> Access {
         | "set_message" | "pause" | "resume" | "drain" | "close" | "admit" | "bring" | "leave"
         | "start_gate_bypass" | "end_gate_bypass" => Access::Whole,
 
-        "list_keys" | "make_key" | "withdraw_key" => Access::Refused,
+        "list_keys" | "make_key" | "withdraw_key" | "resume_sales" => Access::Refused,
 
         "console" | "policy" | "views" | "timetable" | "vitals" | "vitals_of_commands" | "check_plan"
         | "check_programme" | "check_schedule" | "schedule_templates" | "rehearse" | "default_policy" => {

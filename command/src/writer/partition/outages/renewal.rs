@@ -4,7 +4,7 @@ use usher_events::event::TAKEOVER_GRACE_S;
 use usher_events::time::Timestamp;
 
 /// Leaves a third of the grace period for the next takeover, and a large draw the time to finish within one tenure.
-const RENEWAL_INTERVAL_S: u32 = TAKEOVER_GRACE_S * 2 / 3;
+pub(crate) const RENEWAL_INTERVAL_S: u32 = TAKEOVER_GRACE_S * 2 / 3;
 /// How long before the deadline of a new admission the takeover is repeated.
 const DEADLINE_MARGIN_MS: i64 = 2_000;
 
@@ -28,6 +28,11 @@ impl Renewal {
     /// Renews one last time, so that the whole grace period follows the outage.
     pub(crate) fn finish(&mut self) {
         self.is_repeating = false;
+        self.due_at = Some(Timestamp(0));
+    }
+
+    /// Renews now, whether or not renewals repeat.
+    pub(crate) fn request(&mut self) {
         self.due_at = Some(Timestamp(0));
     }
 

@@ -1,0 +1,60 @@
+//! The pause after a restore, in which only staff take seats, because a free seat may belong to a lost booking.
+//!
+//! It needs no event in any opening. Nobody is admitted automatically, and repeated takeovers extend the deadlines of
+//! those who already have their turn, as in an outage.
+
+use usher_events::event::{Event, HoldSwapped, SalesPause, SeatsHeld, TicketState};
+use usher_events::ids::Ticket;
+use usher_events::time::Timestamp;
+use usher_opening::Opening;
+
+use super::Partition;
+use super::outages::RENEWAL_INTERVAL_S;
+
+/// How long deadlines are still extended after the pause, so that visitors can notice its end and choose seats.
+const GRACE_AFTER_PAUSE_S: u32 = 120;
+
+impl<T> Partition<T> {
+    /// Tells the writer whether sales are paused. Call this before any other input with the time `now`.
+    pub fn set_sales_pause(&mut self, pause: SalesPause, now: Timestamp, random: u64) {
+        let was_active = std::mem::replace(&mut self.sales_pause, pause).is_active();
+        if was_active && !pause.is_active() {
+            // A new tenure sets all timers again, including the admissions that were withheld.
+            self.renewal.request();
+            self.advance_ownership(now, random);
+        }
+    }
+
+    /// Whether the pause forbids `event`. Payments are settled as usual, because the buyer has been charged.
+    pub(super) fn is_forbidden_by_pause(&self, event: &Event) -> bool {
+        self.sales_pause.is_active()
+            && matches!(
+                event,
+                Event::SeatsHeld(SeatsHeld { ticket, .. }) | Event::HoldSwapped(HoldSwapped { ticket, .. })
+                    if *ticket != Ticket::HOUSE
+            )
+    }
+
+    /// When to check next whether the pause threatens anybody's turn.
+    pub(super) fn next_pause_check_at(&self) -> Option<Timestamp> {
+        let renew_at = self.confirmed_state.taken_over_at.plus_s(RENEWAL_INTERVAL_S);
+        let at = renew_at.max(self.pause_checked_at.plus_s(1));
+        let grace_ends_at = self.sales_pause.ended_at().plus_s(GRACE_AFTER_PAUSE_S);
+        ((self.sales_pause.is_active() || at <= grace_ends_at) && self.is_deciding()).then_some(at)
+    }
+
+    /// Repeats the takeover only while somebody has their turn, so that an idle deployment's log does not grow.
+    pub(super) fn extend_turns_during_pause(&mut self, now: Timestamp) {
+        if self.next_pause_check_at().is_some_and(|at| at <= now) {
+            self.pause_checked_at = now;
+            if self.confirmed_state.openings.values().any(|chained| has_choosing_visitors(&chained.opening)) {
+                self.renewal.request();
+            }
+        }
+    }
+}
+
+fn has_choosing_visitors(opening: &Opening) -> bool {
+    let count = |state| opening.queue().count(state);
+    opening.has_showings() && count(TicketState::Admitted) + count(TicketState::Inside) > 0
+}

@@ -1,0 +1,151 @@
+//! Tests of the pause after a restore.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering};
+
+use usher_command::writer::WriterConfig;
+use usher_events::event::{KeyAction, KeyChange, SalesPause, TicketState};
+use usher_events::formats;
+use usher_events::ids::{HoldId, Ticket};
+use usher_events::time::Timestamp;
+use usher_opening::{Command, Refusal};
+use uuid::Uuid;
+
+use crate::writer::cluster::{TestCluster, config};
+use crate::writer::commands::{
+    at, confirm_hold, draw_keys, enter, hold, join, opening, schedule, seat, ticket,
+};
+
+const PAUSED: KeyAction = KeyAction::SalesPaused { pause: 1 };
+const RESUMED: KeyAction = KeyAction::SalesResumed { pause: 1 };
+
+fn change(action: KeyAction, at: Timestamp) -> KeyChange {
+    KeyChange { at, by: "chief".to_owned(), action }
+}
+
+/// Tells the owner of `actions`, and lets it finish any takeover that they cause.
+fn tell(cluster: &mut TestCluster, actions: &[KeyAction]) {
+    let now = cluster.now;
+    let mut pause = SalesPause::default();
+    actions.iter().for_each(|action| pause.apply(&change(action.clone(), now)));
+    cluster.partition(0).set_sales_pause(pause, now, 7);
+    run_for(cluster, 1);
+}
+
+fn run_for(cluster: &mut TestCluster, seconds: u32) {
+    for _ in 0..seconds * 4 {
+        cluster.advance_ms(250);
+        cluster.append_and_report(0);
+        cluster.read_log(0);
+    }
+}
+
+fn state_of(cluster: &mut TestCluster, visitor: u8) -> TicketState {
+    cluster.partition(0).state().openings[&opening()].opening.queue().ticket(&ticket(visitor)).unwrap().0
+}
+
+fn assert_refused(cluster: &mut TestCluster, command: Command) {
+    let token = cluster.send(0, command);
+    cluster.append_and_report(0);
+    assert_eq!(*cluster.expect_refused(token).0, Refusal::SalesPaused);
+}
+
+/// An open opening that nobody has joined.
+fn empty_opening(schedule: Command) -> TestCluster {
+    let mut cluster = TestCluster::new(1);
+    cluster.make_owner(0);
+    cluster.send_ok(0, schedule);
+    cluster.advance_to(at(1));
+    cluster.append_and_report(0);
+    cluster
+}
+
+#[test]
+fn only_the_box_office_takes_seats_but_an_earlier_hold_can_be_retried_and_paid() {
+    let mut cluster = TestCluster::with_open_opening();
+    cluster.send_ok(0, hold(1, 1, &[0]));
+    tell(&mut cluster, &[PAUSED]);
+
+    assert_refused(&mut cluster, hold(2, 2, &[1]));
+    let swap = Command::Swap {
+        hold: HoldId(Uuid::from_u128(1)),
+        ticket: ticket(1),
+        seats: vec![seat(1)],
+        wheelchair: false,
+        ticket_types: Default::default(),
+    };
+    assert_refused(&mut cluster, swap);
+
+    let mut at_the_counter = hold(3, 0, &[2]);
+    if let Command::Hold { ticket, .. } = &mut at_the_counter {
+        *ticket = Ticket::HOUSE;
+    }
+    for command in [at_the_counter, hold(1, 1, &[0]), confirm_hold(1, "p-1")] {
+        cluster.send_ok(0, command);
+    }
+}
+
+#[test]
+fn visitors_keep_their_turn_and_place_until_two_minutes_after_a_long_pause() {
+    let mut cluster = TestCluster::with_open_opening();
+    tell(&mut cluster, &[PAUSED]);
+    cluster.send_ok(0, Command::Leave { ticket: ticket(2) });
+    run_for(&mut cluster, 1_000);
+    assert_eq!([1, 3].map(|it| state_of(&mut cluster, it)), [TicketState::Inside, TicketState::Waiting]);
+
+    tell(&mut cluster, &[PAUSED, RESUMED]);
+    cluster.send_ok(0, enter(3));
+    cluster.send_ok(0, hold(1, 3, &[0]));
+    run_for(&mut cluster, 120);
+    assert_eq!(state_of(&mut cluster, 1), TicketState::Inside);
+    run_for(&mut cluster, 31);
+    assert_eq!(state_of(&mut cluster, 1), TicketState::Spent, "deadlines must run again");
+}
+
+#[test]
+fn a_pause_writes_nothing_while_nobody_has_their_turn_and_timers_still_run() {
+    let mut cluster = empty_opening(schedule(&draw_keys("k")));
+    tell(&mut cluster, &[PAUSED]);
+    cluster.send_ok(0, join(1));
+    let end = cluster.end_offset();
+    run_for(&mut cluster, 100);
+    assert_eq!((cluster.end_offset(), state_of(&mut cluster, 1)), (end, TicketState::Waiting));
+
+    cluster.advance_to(at(36_000));
+    cluster.append_and_report(0);
+    assert_eq!(cluster.events().last().unwrap().kind(), "OpeningClosed");
+}
+
+#[test]
+fn a_waiting_room_without_seats_keeps_admitting() {
+    let Command::Schedule(mut room) = schedule(&draw_keys("k")) else { panic!("expected a schedule") };
+    room.showings.clear();
+    let mut cluster = empty_opening(Command::Schedule(room));
+    tell(&mut cluster, &[PAUSED]);
+
+    cluster.send_ok(0, join(1));
+    run_for(&mut cluster, 1);
+    assert_eq!(state_of(&mut cluster, 1), TicketState::Admitted);
+}
+
+#[test]
+fn the_end_of_an_earlier_pause_does_not_end_a_later_one() {
+    let mut cluster = TestCluster::with_open_opening();
+    tell(&mut cluster, &[KeyAction::SalesPaused { pause: 2 }, PAUSED, RESUMED]);
+    assert_refused(&mut cluster, hold(1, 1, &[0]));
+}
+
+#[test]
+fn a_pause_is_logged_only_once_older_instances_are_gone() {
+    let format = Arc::new(AtomicU32::new(4));
+    let mut cluster = TestCluster::with_config(1, WriterConfig { format: Arc::clone(&format), ..config() });
+    cluster.make_owner(0);
+
+    for (readable, logged) in [(4, 0), (formats::NEWEST, 1)] {
+        format.store(readable, Ordering::Relaxed);
+        let now = cluster.now;
+        cluster.partition(0).record_keys(vec![change(PAUSED, now)], now);
+        run_for(&mut cluster, 1);
+        assert_eq!(cluster.partition(0).state().keys.changes.len(), logged);
+    }
+}
