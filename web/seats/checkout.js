@@ -55,6 +55,12 @@ export class Checkout {
     return [messages.leaveBookedSure, messages.leaveBooked(seats.join("; "))];
   }
 
+  /** What the screen says instead of the time limit while sales are paused after a restore, which keeps extending it. */
+  get pauseScreen() {
+    const { salesPausedTitle: headline, salesPaused: text } = this.#messages;
+    return this.page.status.sales_paused && { headline, text, figure: null, label: null, deadline: null };
+  }
+
   /** Runs `action` unless another one is in progress. A refusal is shown as a notice, unless `onRefused` handles it. */
   async doing(action, onRefused = () => false) {
     if (this.busy) return;
@@ -83,6 +89,7 @@ export class Checkout {
       "refund-due": () => this.#messages.refund,
       "too-late-to-hold": () => this.#messages.tooLate,
       "visitors-first": () => this.#messages.setAsideRefused,
+      "sales-paused": () => this.#messages.salesPausedRefused,
       "too-many-choices": () => this.#messages.tooOften,
       "no-more-extensions": () => this.#messages.noMoreTime,
       "hold-over": () => this.#messages.over,

@@ -29,6 +29,10 @@ const en = {
   tooLate: "You may still book the seats that are held for you, but choose no others.",
   setAsideRefused:
     "Nothing was held: too few seats would remain for people who waited for this cinema. Choose fewer, or another showing.",
+  salesPausedTitle: "Sales are paused",
+  salesPaused:
+    "The organiser is checking bookings after a technical problem. You keep your turn. Leave this page open.",
+  salesPausedRefused: "Nothing was held, because sales were paused. Try again when they go on.",
   tooOften:
     "You have chosen seats so often that no others can be held for you. Those that are held for you stay yours.",
   noMoreTime: "There is no more time to be had for these seats.",
@@ -110,6 +114,10 @@ const ko = {
   tooLate: "지금 선점한 좌석은 예매할 수 있지만, 다른 좌석은 더 선택할 수 없습니다.",
   setAsideRefused:
     "이 극장을 기다린 분들께 배정된 좌석이 모자라게 되어 선점할 수 없습니다. 좌석 수를 줄이거나 다른 회차를 선택하세요.",
+  salesPausedTitle: "판매 일시 중지",
+  salesPaused:
+    "기술적인 문제로 주최 측이 예매 내역을 확인하고 있습니다. 차례는 그대로 유지되니 이 페이지를 열어 두세요.",
+  salesPausedRefused: "판매가 일시 중지되어 선점하지 못했습니다. 판매가 재개되면 다시 시도하세요.",
   tooOften: "좌석을 너무 여러 번 선택하여 더 선점할 수 없습니다. 이미 선점한 좌석은 그대로 유지됩니다.",
   noMoreTime: "이 좌석의 시간은 더 연장할 수 없습니다.",
   over: "이 좌석을 선점한 시간이 끝나 다른 분에게 넘어갔습니다.",
@@ -179,6 +187,9 @@ const ja = {
   tooLate: "確保済みの座席は予約できますが、ほかの座席は選べません。",
   setAsideRefused:
     "この劇場を待っていた方の席が足りなくなるため、確保できません。席数を減らすか、ほかの回をお選びください。",
+  salesPausedTitle: "販売を一時停止しています",
+  salesPaused: "障害のため、主催者が予約を確認しています。順番はそのままです。このページを開いたままお待ちください。",
+  salesPausedRefused: "販売の一時停止中のため、確保できませんでした。再開後にもう一度お試しください。",
   tooOften: "選び直しの回数が多いため、これ以上は確保できません。確保済みの座席はそのままです。",
   noMoreTime: "この座席の時間はこれ以上延ばせません。",
   over: "この座席の時間は終わり、ほかの方が選べます。",
@@ -250,6 +261,9 @@ const zh = {
   calendarCancelled: (title) => `已取消：${title}`,
   tooLate: "您仍可预订已锁定的座位，但不能再选其他座位。",
   setAsideRefused: "无法锁定：留给等待这家影院的人的座位将不足。请减少座位或选择其他场次。",
+  salesPausedTitle: "暂停销售",
+  salesPaused: "因技术故障，主办方正在核对订单。您的顺序不变，请保持此页面打开。",
+  salesPausedRefused: "销售暂停，未能锁定座位。恢复后请重试。",
   tooOften: "您改选次数过多，无法再锁定其他座位。已锁定的座位仍为您保留。",
   noMoreTime: "这些座位不能再延长时间。",
   over: "这些座位的时间已过，已开放给其他人。",
@@ -319,6 +333,11 @@ const de = {
   tooLate: "Gesicherte Plätze können Sie noch buchen, aber keine anderen mehr wählen.",
   setAsideRefused:
     "Nichts wurde reserviert: Es blieben zu wenige Plätze für die Wartenden dieses Kinos. Wählen Sie weniger oder eine andere Vorstellung.",
+  salesPausedTitle: "Der Verkauf pausiert",
+  salesPaused:
+    "Der Veranstalter prüft nach einer Störung die Buchungen. Sie bleiben an der Reihe. Lassen Sie diese Seite offen.",
+  salesPausedRefused:
+    "Nichts wurde reserviert, weil der Verkauf pausierte. Versuchen Sie es erneut, sobald er weitergeht.",
   tooOften: "Sie haben so oft gewählt, dass wir keine weiteren Plätze sichern. Die gesicherten bleiben Ihre.",
   noMoreTime: "Für diese Plätze gibt es keine weitere Zeit.",
   over: "Die Zeit für diese Plätze ist um; sie sind frei für andere.",
@@ -395,6 +414,10 @@ const es = {
   tooLate: "Puedes confirmar los asientos que tienes, pero no elegir otros.",
   setAsideRefused:
     "No se ha reservado nada: quedarían pocos asientos para quienes esperaban este cine. Elige menos u otra sesión.",
+  salesPausedTitle: "La venta está en pausa",
+  salesPaused:
+    "El organizador revisa las reservas tras un problema técnico. Conservas tu turno. Deja esta página abierta.",
+  salesPausedRefused: "No se ha reservado nada porque la venta estaba en pausa. Inténtalo de nuevo cuando continúe.",
   tooOften: "Has elegido tantas veces que no podemos reservarte más. Los que tienes siguen siendo tuyos.",
   noMoreTime: "No hay más tiempo para estos asientos.",
   over: "Se acabó el tiempo para estos asientos; quedan libres para otros.",

@@ -195,7 +195,7 @@ export class SeatWindow {
     const next = chooses ? this.own && this.words.mySeats : isOpen && this.room > 0 && this.words.chooseMore;
     const second = next ? { second: { does: "turnOver", text: next } } : {};
     const kept = this.#currentHold;
-    if (chooses) return { name: this.programme.isOpen ? "programme" : "map", ...second };
+    if (chooses) return { name: this.programme.isOpen ? "programme" : "map", ...second, ...this.checkout.pauseScreen };
     return { name: "mine", ...second, ...(kept ? this.#holdScreen(kept) : { headline: this.filmIn(this.tag) }) };
   }
 

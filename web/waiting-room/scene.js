@@ -69,7 +69,7 @@ export function sceneName(model) {
     if (ticket.position === null || ticket.position === undefined) return isDrawn || status.state === "drawing" ? "drawing" : "loading";
     if (isDrawn) return "drawn";
     if (model.isWaitlisted) return "waitlisted";
-    if (status.state === "paused") return "paused";
+    if (status.state === "paused" || status.sales_paused) return "paused";
     return status.sold_out || isAllSetAside(status) || model.hasDeclined ? "sold-out" : "waiting";
   }
   if (model.isLive || model.isFinding) return "loading";
@@ -243,7 +243,7 @@ export function scene(model, words, language, now) {
       return { ...shown, headline: words.queuedTitle, text: words.waitingText, facts: ticket.number ? [yours()] : [], waits: true };
     case "estimated": {
       const [headline, figure, text] = [words.estimatedTitle, `≈${said(model.estimatedNumber)}`, words.estimatedText];
-      const label = status.state === "paused" ? words.pausedTitle : status.sold_out ? words.soldOutTitle : null;
+      const label = status.state === "paused" || status.sales_paused ? words.pausedTitle : status.sold_out ? words.soldOutTitle : null;
       const spoken = [`${headline}: ${said(model.estimatedNumber)}`, label, text].filter(Boolean).join(". ");
       return { ...shown, headline, figure, label, text, spoken, facts: [[words.nowServing, said(status.serving_number)]], waits: true };
     }

@@ -30,9 +30,15 @@ const formatSeconds = (/** @type {number} */ ms) => number(Math.round(Math.abs(m
  */
 export const viewAgeMs = ({ views }) => Math.max(views.queue?.ageMs ?? 0, views.booking?.ageMs ?? 0);
 
+/** A pending webhook's `fault` while the views cannot supply its amounts. */
+export const WAITING_FOR_VIEWS = "waiting for the views";
+
 /** @param {import("./sale-monitor.js").Receiver} receiver @param {number} now */
 export const isReceiverFailing = ({ next }, now) =>
-  next !== null && next.attempts > 0 && now - Date.parse(next.since) > WEBHOOK_FAILURE_ALARM_MS;
+  next !== null &&
+  next.attempts > 0 &&
+  next.fault !== WAITING_FOR_VIEWS &&
+  now - Date.parse(next.since) > WEBHOOK_FAILURE_ALARM_MS;
 
 /** The staff action that started the current pause, or null if there is none. @param {SaleContext} sale */
 export function currentPause({ status, watch: monitor }) {
@@ -63,6 +69,10 @@ function bypassAlarm({ watch: monitor }) {
     sites.length > 0 && { name: "bypass", says: messages.bypassed(siteNames(sites)), more: messages.bypassedDetail }
   );
 }
+
+/** @type {Alarm} */
+const salesPausedAlarm = ({ status }) =>
+  status.sales_paused && { name: "restored", says: messages.salesPaused, more: messages.salesPausedDetail };
 
 /** Whether any instance reports a problem with `part` of its readiness.
  * @param {SaleContext} sale @param {string} part */
@@ -242,6 +252,7 @@ const deviceClockAlarm = ({ watch: { instances, serverAheadMs: skewMs } }) =>
 export function activeAlarm(sale) {
   const alarms = [
     noDataAlarm,
+    salesPausedAlarm,
     visitorsCutOffAlarm,
     absenceAlarm,
     bypassAlarm,

@@ -30,6 +30,22 @@ export const pause = (shell, reason) => shell.send(messages.admissionsPaused, "P
 /** @param {Shell} shell */
 export const resume = (shell) => shell.send(messages.admissionsResumed, "POST", "/resume");
 
+/** Ends the pause after a restore in all openings, after a confirmation. @param {Shell} shell */
+export async function resumeSales(shell) {
+  const isConfirmed = await confirmDialog({
+    title: messages.resumeSalesTitle,
+    lines: [messages.resumeSalesBookings, messages.resumeSalesKeys],
+    danger: true,
+    no: messages.stayPaused,
+    yes: messages.resumeSales,
+  });
+  if (!isConfirmed) return;
+
+  await shell.desk.command("DELETE", "/v1/sales-pause");
+  shell.tell(messages.salesResumed);
+  await shell.refresh();
+}
+
 /** @param {Shell} shell @param {number} count */
 export async function admit(shell, count) {
   const response = await shell.send("", "PUT", `/admissions/${uuid()}`, { count });

@@ -7,7 +7,7 @@ import { seatsLeft } from "../hall/seats-left.js";
 import { hasShop } from "./links.js";
 import { button, byId, html, redraw } from "../widgets/markup.js";
 import { infoDialog } from "../widgets/dialogs.js";
-import { admit, message, protect, resume } from "./sale-actions.js";
+import { admit, message, protect, resume, resumeSales } from "./sale-actions.js";
 import { formatTime, formatPeople, formatShortTime } from "../localization/localization.js";
 import { messages } from "./messages/sale-status.messages.js";
 import { units } from "../localization/messages/units.messages.js";
@@ -121,6 +121,8 @@ function bannerAction(name, shell) {
     case "unwell":
     case "lagging":
       return helpButton(messages.howToFix);
+    case "restored":
+      return shell.may("keys") && button(messages.resumeSalesButton, () => resumeSales(shell));
     case "bypass":
       return manageButton(messages.endBypass, () => protect(shell));
     case "stuck":

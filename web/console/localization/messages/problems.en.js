@@ -132,6 +132,7 @@ export const en = {
     gone: "This queue ticket is no longer active.",
     "no-waitlist": "The waitlist is not available.",
     "cannot-decline": "The visitor cannot return to the waitlist.",
+    "sales-paused": "Sales are paused after a restore. Only staff can take seats.",
     "visitors-first": "Visitors in the queue come first. Try again later.",
     "queue-first": "This site can be reached only through the waiting room.",
     "unknown-seats": "These seats are not in this hall.",

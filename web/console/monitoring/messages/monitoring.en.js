@@ -48,6 +48,9 @@ export const en = {
   /** @param {string} sites */
   bypassed: (sites) => `The queue is bypassed: ${sites} is unprotected.`,
   bypassedDetail: "Everybody gets in without waiting.",
+  waitingForViews: "Waiting for usher’s figures to catch up. The receiver is not at fault.",
+  salesPaused: "Sales are paused after a restore.",
+  salesPausedDetail: "Fans keep their places. Doors and the box office work, but a free seat may have been sold.",
   /** @param {string} time */
   stillPaused: (time) => `Still paused, since ${time}.`,
   /** @param {string} people */

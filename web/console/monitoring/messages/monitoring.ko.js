@@ -37,6 +37,10 @@ export const ko = {
   soldOutDetail: "더 기다리지 않도록 공지하세요.",
   bypassed: (sites) => `모두 통과 중: ${sites} 사이트가 보호되지 않습니다.`,
   bypassedDetail: "누구나 대기 없이 들어갑니다.",
+  waitingForViews: "usher의 집계가 따라잡기를 기다리고 있습니다. 수신처의 문제가 아닙니다.",
+  salesPaused: "복원 후 판매가 일시 중지되어 있습니다.",
+  salesPausedDetail:
+    "관객의 순서는 유지됩니다. 입장 확인과 매표소는 정상 운영되지만, 빈 좌석이 이미 판매된 좌석일 수 있습니다.",
   stillPaused: (time) => `${time}부터 입장이 일시 중지되어 있습니다.`,
   stillPausedDetail: (people) => `${people}이 대기 중입니다.`,
   deviceClock: (seconds) => `서버와 이 기기의 시계가 ${seconds}초 다릅니다.`,
