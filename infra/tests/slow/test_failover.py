@@ -24,7 +24,7 @@ from applied import Root, root
 from deployment import LONG_RUNNING_ROLES, Deployment
 from processes import TIMEOUT_S, until
 from servers import Postgres, Stack
-from visitors import Openings, Response, Visitor, request, scan
+from visitors import OPERATOR, Openings, Response, Visitor, request, scan
 from workspace import INFRA
 
 OPENING = "/v1/openings/premiere"
@@ -181,6 +181,17 @@ def first_sale(opening: str) -> None:
     Visitor(opening).buy("S3999")
 
 
+def resume_sales(url: str) -> None:
+    """Waits until the deployment shows that a restore has paused sales, and resumes them."""
+
+    def is_paused() -> bool:
+        status = request("GET", url + OPENING)
+        return status.status == 200 and "sales_paused" in status.json()
+
+    until(is_paused, "the pause")
+    until(lambda: request("DELETE", f"{url}/v1/sales-pause", key=OPERATOR).status == 200, "sales to resume")
+
+
 def add_autoscaling() -> None:
     """Registers prod's scaling targets in moto, which wants their services too."""
     ecs, scaling = boto3.client("ecs"), boto3.client("application-autoscaling")
@@ -273,6 +284,7 @@ def test_admission_tickets_sold_before_a_failover_are_accepted_after_it(
     assert runbook.run("--primary-is-lost") == 0
     assert plane.standby
     opening = plane.standby.url + OPENING
+    resume_sales(plane.standby.url)
     first_sale(opening)
     rto = time.monotonic() - lost_at
 
@@ -314,6 +326,7 @@ def test_a_failover_lists_the_bookings_that_only_the_databases_backup_has(cleanu
 
     assert regions.runbook.run("--primary-is-lost") == 0
     assert plane.standby
+    resume_sales(plane.standby.url)
     first_sale(plane.standby.url + OPENING)
     listed = (plane.standby.folder / "usher-dr-projector.log").read_text()
     lost = {seat for _, seat, _ in sale.sold} - booked_seats(regions.copy)
@@ -369,9 +382,11 @@ def test_without_a_standby_the_backup_restores_the_log(cleanup: ExitStack, tmp_p
 
     restore = prod.start("restore", data=files)
     assert restore.child.wait() == 0, restore.log.read_text()
-    assert '"S2"' in prod.run("projector", "projector", "lost-records", "--accept")
+    assert '"S2"' in prod.run("projector", "projector", "lost-records")
+    prod.run("projector", "projector", "lost-records", "--accept")
     prod.start_all()
     prod.start("follow", data=files)
+    resume_sales(prod.url)
     first_sale(opening)
     assert scan(opening, code).status == 201
     until(lambda: booked_seats(files / "log.usher") == {"S1", "S3999"}, "the backup to continue")
