@@ -77,6 +77,46 @@ fn one_service_builds_the_image_on_every_start_and_the_others_do_not_pull_it() {
     }
 }
 
+/// Whether Docker's `COPY . .` copies `path`. The last matching rule of `.dockerignore` decides.
+fn is_in_build_context(path: &str) -> bool {
+    let matches = |pattern: &str| match pattern.strip_prefix("**/") {
+        Some(name) => path.split('/').any(|part| part == name),
+        None => pattern == "*" || Path::new(path).starts_with(pattern.trim_start_matches('/')),
+    };
+
+    include_str!("../../../.dockerignore")
+        .lines()
+        .filter(|line| !line.is_empty() && !line.starts_with('#'))
+        .rfind(|rule| matches(rule.trim_start_matches('!')))
+        .is_none_or(|rule| rule.starts_with('!'))
+}
+
+#[test]
+fn settings_and_data_in_a_clone_do_not_rebuild_the_image() {
+    for path in [
+        "compose/.env",
+        "compose/compose.yaml",
+        "data/log",
+        "examples/shop/data/orders.db",
+        "my-shop/shop.mjs",
+        "packaging/nginx/usher.conf",
+        "usher.toml",
+    ] {
+        assert!(!is_in_build_context(path), ".dockerignore must leave out {path}");
+    }
+}
+
+#[test]
+fn the_image_is_built_from_every_workspace_member_and_embedded_file() {
+    let (_, rest) = include_str!("../../../Cargo.toml").split_once("members = [").unwrap();
+    let (members, _) = rest.split_once(']').unwrap();
+    let embedded = ["migrations", "usher.default.toml", "web/console"];
+
+    for path in members.split('"').skip(1).step_by(2).chain(embedded) {
+        assert!(is_in_build_context(path), ".dockerignore must let {path} through");
+    }
+}
+
 #[test]
 fn every_port_on_the_host_comes_from_a_variable_that_the_manual_lists() {
     let files = ["compose.yaml", "observe.yaml"].map(read_compose_file).concat();
