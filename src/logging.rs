@@ -4,15 +4,19 @@ mod context_format;
 #[cfg(test)]
 mod tests;
 
+use std::fmt;
 use std::io::IsTerminal;
 
 use tracing::Dispatch;
 use tracing_subscriber::EnvFilter;
-use tracing_subscriber::fmt::MakeWriter;
+use tracing_subscriber::field::RecordFields;
+use tracing_subscriber::fmt::format::{DefaultFields, Writer};
+use tracing_subscriber::fmt::{FormatFields, MakeWriter};
 use tracing_subscriber::util::SubscriberInitExt;
 use usher_config::{Trace, TraceFormat};
 use usher_runtime::RoleError;
 use usher_runtime::log_queue::log_writer;
+use usher_text::user_text::escape_line;
 
 use self::context_format::WithContext;
 
@@ -31,12 +35,24 @@ where
     let builder = builder.log_internal_errors(false);
     let line = tracing_subscriber::fmt::format().with_ansi(colours);
     match format {
-        TraceFormat::Text => {
-            builder.event_format(WithContext { line: line.with_target(false), format }).into()
-        }
+        TraceFormat::Text => builder
+            .fmt_fields(OneLineFields)
+            .event_format(WithContext { line: line.with_target(false), format })
+            .into(),
         TraceFormat::Json => {
             builder.json().event_format(WithContext { line: line.json().flatten_event(true), format }).into()
         }
+    }
+}
+
+/// Keeps a text line's message and fields on that line, whatever names they quote.
+struct OneLineFields;
+
+impl<'writer> FormatFields<'writer> for OneLineFields {
+    fn format_fields<R: RecordFields>(&self, mut writer: Writer<'writer>, fields: R) -> fmt::Result {
+        let mut text = String::new();
+        DefaultFields::new().format_fields(Writer::new(&mut text), fields)?;
+        writer.write_str(&escape_line(text))
     }
 }
 

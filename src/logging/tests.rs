@@ -171,3 +171,14 @@ async fn the_path_query_and_problem_detail_are_not_logged() {
     send(&router(), "PUT", "/v1/openings/private=1/tickets/private?claim=private").await;
     assert!(log.text().contains("request refused") && !log.text().contains("private"), "{}", log.text());
 }
+
+#[test]
+fn a_name_with_a_line_break_or_an_override_stays_on_its_text_line() {
+    let log = CapturedLog::start(TraceFormat::Text, "warn");
+    let name = "강남\nWARN forged\u{202e}";
+
+    warn!(venue = %name, "sold out at {name}");
+
+    let shown = r"강남\nWARN forged\u202e";
+    assert!(log.text().ends_with(&format!("sold out at {shown} venue={shown}\n")), "{}", log.text());
+}

@@ -13,7 +13,6 @@ use usher_events::ids::OpeningId;
 use usher_events::plan::Plan;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_halls::StatedHall;
-use usher_import::sanitize;
 use usher_import::schedule::blocks::BlockChoice;
 use usher_import::schedule::next_opening::EarlierOpening;
 use usher_import::schedule::other_openings::OtherOpening;
@@ -21,6 +20,7 @@ use usher_import::schedule::requests::{PlannedRequest, RequestMethod};
 use usher_import::schedule::{KnownFilm, OpeningContent, ScheduledShowing};
 use usher_outbound::backoff::Backoff;
 use usher_outbound::fetch::Fetcher;
+use usher_text::user_text::{escape_line, isolate};
 use uuid::Uuid;
 
 use super::CommandError;
@@ -357,16 +357,16 @@ fn is_problem(problem: &Value, kind: &str) -> bool {
 }
 
 fn refusal(url: String, status: StatusCode, problem: &Value) -> CommandError {
-    let cause = problem["detail"].as_str().or(problem["title"].as_str()).unwrap_or_default();
+    let cause = escape_line(problem["detail"].as_str().or(problem["title"].as_str()).unwrap_or_default());
     if is_problem(problem, "hall-in-use") {
         let overlaps = problem["overlaps"].as_array().into_iter().flatten();
         CommandError::HallInUse(
-            overlaps.map(|it| format!("\n  {}", sanitize(&describe_overlap(it)))).collect(),
+            overlaps.map(|it| format!("\n  {}", escape_line(describe_overlap(it)))).collect(),
         )
     } else if is_problem(problem, "seats-taken") {
         CommandError::JustSold(format!("{url}: {cause}"))
     } else {
-        CommandError::Refused(url, status, cause.to_owned())
+        CommandError::Refused(url, status, cause)
     }
 }
 
@@ -376,14 +376,14 @@ fn describe_overlap(overlap: &Value) -> String {
     let field = |pointer| text(pointer).unwrap_or_default();
     let other = text("/other/showing").map_or_else(
         || "another showing".to_owned(),
-        |id| format!("{} (`{id}` of `{}`)", field("/other/title"), field("/other/opening")),
+        |id| format!("{} (`{id}` of `{}`)", isolate(field("/other/title")), field("/other/opening")),
     );
     let place = [text("/venue_name").or(text("/venue")), text("/hall_name").or(text("/hall"))];
 
     format!(
         "`{}` overlaps {other}, which is in {} from {} to {}",
         field("/showing"),
-        Vec::from_iter(place.into_iter().flatten()).join(" · "),
+        Vec::from_iter(place.into_iter().flatten().map(isolate)).join(" · "),
         field("/starts_at"),
         field("/ends_at"),
     )

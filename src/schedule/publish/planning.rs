@@ -6,7 +6,6 @@ use serde_json::{Value, json};
 use usher_events::calendar::{business_day_at, business_day_end};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_import::sanitize;
 use usher_import::schedule::blocks::BlockChoice;
 use usher_import::schedule::chain::weeks::NATIONAL_PREFIX;
 use usher_import::schedule::chain::{Answers, ChainSchedule, HallFiles};
@@ -16,6 +15,7 @@ use usher_import::schedule::requests::PlannedRequest;
 use usher_import::schedule::{
     ImportTarget, KnownFilm, OpeningContent, ReplacedStandard, ScheduleError, check_replaced_standards,
 };
+use usher_text::user_text::isolate;
 
 use super::venues::Venue;
 use super::{PublishArgs, PublishError, report};
@@ -68,7 +68,7 @@ struct Target<'a> {
 impl Target<'_> {
     fn place(&self) -> String {
         match self.venues {
-            [only] => sanitize(&only.scheduled.name),
+            [only] => isolate(&only.scheduled.name),
             several => format!("{} venues", several.len()),
         }
     }
@@ -185,7 +185,7 @@ impl Planner<'_> {
             let known = own_halls.iter().copied().chain(source.iter().flat_map(|(_, listed)| &listed.halls));
             let result =
                 self.schedule.find_halls(scheduled, &Vec::from_iter(known), is_first_week, &mut hall_files);
-            found.push((sanitize(&scheduled.name), result.map_err(CommandError::from)));
+            found.push((isolate(&scheduled.name), result.map_err(CommandError::from)));
             sources.extend(source);
         }
         match found.pop_if(|_| !self.args.national) {
@@ -313,7 +313,7 @@ fn assign_answers(answers: Answers, targets: &mut [Target<'_>]) -> Result<(), Pu
             None => is_single || target.has_showing(showing),
         });
         let (Some(Target { answers, .. }), None) = (meant.next(), meant.next()) else {
-            return Err(PublishError::UnclearAnswer(sanitize(&answer)));
+            return Err(PublishError::UnclearAnswer(isolate(&answer)));
         };
         if is_kept { &mut answers.keep } else { &mut answers.change }.push(showing.to_owned());
     }

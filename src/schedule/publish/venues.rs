@@ -7,10 +7,10 @@ use usher_events::calendar::business_day_at;
 use usher_events::ids::OpeningId;
 use usher_events::venues::venue_key;
 use usher_halls::short_list;
-use usher_import::sanitize;
 use usher_import::schedule::chain::ChainVenue;
 use usher_import::schedule::chain::weeks::{NATIONAL_PREFIX, NewWeek, UnclearWeek, VenueOpening};
 use usher_import::schedule::other_openings::OtherOpening;
+use usher_text::user_text::isolate;
 
 use super::{PublishArgs, PublishError, report};
 use crate::schedule::CommandError;
@@ -45,7 +45,7 @@ pub(super) async fn read<'a>(
         scheduled.iter().zip(timetables).map(|(venue, it)| find_weeks(api, venue, it, &is_national, args));
     let results: Vec<_> =
         stream::iter(Vec::from_iter(reads)).buffered(MAX_CONCURRENT_REQUESTS).collect().await;
-    let labels = scheduled.iter().map(|venue| sanitize(&venue.name));
+    let labels = scheduled.iter().map(|venue| isolate(&venue.name));
     let mut venues = report::all_or_errors(labels.zip(results))?;
 
     let is_used = |pattern: &str| {

@@ -4,15 +4,11 @@
 use std::io::Write;
 
 use usher_audit::tables::{Cell, Row, Table};
+use usher_text::user_text::guard_formula;
 
 use crate::files::{TableWriter, WriteResult};
 
 const UTF8_BOM: &[u8] = b"\xef\xbb\xbf";
-
-/// Returns whether a spreadsheet would treat `text` as a formula.
-fn is_formula(text: &str) -> bool {
-    text.starts_with(['=', '+', '-', '@', '\t', '\r'])
-}
 
 fn cell_text(cell: Cell) -> String {
     let text = match cell {
@@ -24,7 +20,7 @@ fn cell_text(cell: Cell) -> String {
         Cell::Text(text) => text,
         Cell::List(all) => all.join(" "),
     };
-    if is_formula(&text) { format!("'{text}") } else { text }
+    guard_formula(&text)
 }
 
 pub(super) struct CsvWriter<W: Write>(csv::Writer<W>);
@@ -60,14 +56,14 @@ mod tests {
     #[test]
     fn csv_quotes_user_text_and_neutralises_formulas() {
         let row = |text: &str, number: i64| vec![Cell::from(text), Cell::from(number)];
-        let rows = [row("=1+1", -5), row("좌석 \"A\", 1\n", 7), row("-3", 0)];
+        let rows = [row("=1+1", -5), row("좌석 \"A\", 1\n", 7), row(" -3", 0)];
         let columns = vec![("seat", ColumnType::Text), ("count", ColumnType::Whole)];
         let mut table = Table { name: "some", columns, rows: Box::new(rows.into_iter()) };
         let mut out = Vec::new();
         let mut writer = Box::new(CsvWriter::new(&table, &mut out).unwrap());
         writer.append(&mut table.rows).unwrap();
         writer.finish("0.1").unwrap();
-        let expected = "\u{feff}seat,count\r\n'=1+1,-5\r\n\"좌석 \"\"A\"\", 1\n\",7\r\n'-3,0\r\n";
+        let expected = "\u{feff}seat,count\r\n'=1+1,-5\r\n\"좌석 \"\"A\"\", 1\n\",7\r\n' -3,0\r\n";
         assert_eq!(String::from_utf8(out).unwrap(), expected);
     }
 }

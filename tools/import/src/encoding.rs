@@ -14,12 +14,12 @@ use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{EUC_KR, Encoding, ISO_8859_2, ISO_8859_7, SHIFT_JIS, UTF_8, WINDOWS_1250, WINDOWS_1253};
 use serde::{Serialize, Serializer};
 use usher_text::text_file::{self, DecodeError};
+use usher_text::user_text::isolate;
 
 use self::country::Country;
 pub use self::country::UploadLanguage;
 use crate::cause::Cause;
 use crate::files::ImportError;
-use crate::text::sanitize;
 
 /// Limits the time that a guess takes for a large table.
 const MAX_GUESSED_BYTES: usize = 64 * 1024;
@@ -187,7 +187,7 @@ impl LegacyEncoding {
     /// Describes the reading of `file` for a terminal.
     pub(crate) fn note(&self, file: &Path) -> String {
         let read = format!("{}: read as {}", file.display(), self.encoding.name());
-        let names = sanitize(&self.names.join(", "));
+        let names = isolate(self.names.join(", "));
         if self.is_guessed {
             format!(
                 "{read}, which is a guess: {names}\n  if these names look wrong, give the encoding with --encoding"

@@ -29,13 +29,13 @@ use clap::{Args, Subcommand};
 use usher_events::plan::Plan;
 use usher_text::bounded_file::read_bounded;
 use usher_text::terminal::{fail, print};
+use usher_text::user_text::{escape_line, isolate};
 
 use self::cause::Cause;
 use self::encoding::note_lines;
 use self::files::{ImportError, ImportResult, InputFile, MappingCandidate, MappingField};
 use self::prices::{PriceHints, TableMapping};
 use self::sheet::BYTES_PER_MB;
-pub use self::text::sanitize;
 
 /// Maximum input file size. It exceeds the JSON of the largest valid plan.
 const MAX_FILE_MB: usize = 128;
@@ -132,7 +132,7 @@ fn check_plan(file: &Path, svg: Option<&Path>, pricing: &PricingOptions) -> Resu
         let _ = writeln!(output, "line {line}: ignored as a title, total or footnote");
     }
     for column in &imported.ignored_in_hall.columns {
-        let _ = writeln!(output, "column `{}`: ignored", sanitize(column));
+        let _ = writeln!(output, "column `{}`: ignored", isolate(column));
     }
     if table.is_some() {
         output.push_str(&describe_price_table(&plan, imported));
@@ -176,21 +176,21 @@ fn describe_price_table(plan: &Plan, imported: ImportResult) -> String {
         let ticket_type = line.ticket_type.map(|name| format!(", {name}")).unwrap_or_default();
         let band = line.band.map(|name| format!(", band `{name}`")).unwrap_or_default();
         let _ =
-            writeln!(output, "  {}: {}", sanitize(&format!("{}{ticket_type}{band}", line.of)), line.price);
+            writeln!(output, "  {}: {}", escape_line(format!("{}{ticket_type}{band}", line.of)), line.price);
     }
 
     if let Some(default) = plan.details.ticket_types.first() {
-        let _ = writeln!(output, "  default ticket type: {}", sanitize(&default.name));
+        let _ = writeln!(output, "  default ticket type: {}", isolate(&default.name));
     }
     if !bands.is_empty() {
         output.push_str("  the plan has the standard prices; a schedule's band column selects the others\n");
     }
 
     for column in ignored_columns {
-        let _ = writeln!(output, "  column `{}`: ignored", sanitize(&column));
+        let _ = writeln!(output, "  column `{}`: ignored", isolate(&column));
     }
     for category in unpriced {
-        let _ = writeln!(output, "  category `{}`: no price", sanitize(&category));
+        let _ = writeln!(output, "  category `{}`: no price", isolate(&category));
     }
     for line in ignored_lines {
         let _ = writeln!(output, "  line {line}: ignored as a title, total or footnote");
@@ -227,11 +227,11 @@ fn describe_error(error: ImportError) -> String {
             _ if is_plain => format!("{joiner}{value}"),
             _ => format!("{joiner}'{}'", value.replace('\'', r"'\''")),
         };
-        format!("\n    {}", sanitize(&format!("{label}: {}{value}", field.flag())))
+        format!("\n    {}", escape_line(format!("{label}: {}{value}", field.flag())))
     };
     let (error, candidates) = error.split_candidates();
     let answers = String::from_iter(candidates.iter().map(as_line));
-    format!("\n  {}{answers}", sanitize(&message_with_flags(&error)))
+    format!("\n  {}{answers}", escape_line(message_with_flags(&error)))
 }
 
 fn read_file(file: &Path) -> Result<Vec<u8>, CheckError> {

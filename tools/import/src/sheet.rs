@@ -8,6 +8,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use usher_events::plan::MAX_SEATS;
+use usher_text::user_text::unguard_formula;
 
 use crate::cause::Cause;
 use crate::encoding::{Decoding, LegacyEncoding};
@@ -274,6 +275,11 @@ impl Sheet {
             let (line, byte) = cells.position().map_or((1, 0), |at| (at.line() as usize, at.byte() as usize));
             let empty = bytes.iter().skip(byte).take_while(|b| **b == b'\n').count();
             let line = line + empty;
+            let cells = if cells.as_slice().contains('\'') {
+                cells.iter().map(unguard_formula).collect()
+            } else {
+                cells
+            };
             Row::new(line, cells, Arc::clone(self.formats.get(&line).unwrap_or(&plain)))
         });
         rows.filter(|row| row.non_empty_cells().next().is_some())

@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 
 use maud::{Markup, html};
 use usher_events::plan::{Area, Plan, Point};
+use usher_text::user_text::escape_controls;
 
 use super::drawing::{DrawnSeat, category_indexes, kind_name};
 
@@ -50,13 +51,8 @@ pub(super) fn draw(plan: &Plan) -> String {
         }
         "\n"
     };
-    svg.into_string().replace(is_unprintable, "\u{fffd}")
-}
-
-/// Returns whether `c` is a control character or a noncharacter, most of which XML cannot represent even when
-/// escaped.
-fn is_unprintable(c: char) -> bool {
-    c.is_control() && c != '\n' || matches!(c, '\u{fffe}' | '\u{ffff}')
+    // XML cannot represent these noncharacters, nor most control characters.
+    escape_controls(&svg.into_string()).replace(['\u{fffe}', '\u{ffff}'], "\u{fffd}")
 }
 
 fn draw_seat(plan: &Plan, row: &str, drawn: &DrawnSeat<'_>) -> Markup {
@@ -170,6 +166,6 @@ mod tests {
     fn characters_that_xml_forbids_are_replaced() {
         let mut plan = sample_plan();
         plan.seating.name = "a\u{1}b\u{ffff}".to_owned();
-        assert!(draw(&plan).contains("<title>a\u{fffd}b\u{fffd}</title>"));
+        assert!(draw(&plan).contains("<title>a\\u0001b\u{fffd}</title>"));
     }
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use usher_events::plan::{Front, Plan, Row, SeatKind, Zone};
+use usher_text::user_text::isolate;
 
 use super::count_with_noun;
 use super::drawing::{DrawnSeat, category_indexes, kind_name};
@@ -17,15 +18,15 @@ const NOT_YET_ON_SALE_LETTER: char = 't';
 
 /// Draws the hall with one line per row, followed by a legend.
 pub(super) fn draw(plan: &Plan) -> String {
-    let mut text = format!("{}\n", sanitize(&plan.seating.name));
+    let mut text = format!("{}\n", isolate(&plan.seating.name));
     let mut legend = BTreeMap::new();
     for zone in &plan.seating.zones {
-        let _ = writeln!(text, "\n{}", sanitize(&zone.name));
+        let _ = writeln!(text, "\n{}", isolate(&zone.name));
         let unit = column_width(zone);
-        let labels = zone.rows.iter().map(|row| sanitize(&row.row_number).chars().count()).max().unwrap_or(0);
+        let labels = zone.rows.iter().map(|row| isolate(&row.row_number).chars().count()).max().unwrap_or(0);
         for row in &zone.rows {
             let seats = draw_row(plan, zone, row, unit, &mut legend);
-            let _ = writeln!(text, "  {:>labels$}  {seats}", sanitize(&row.row_number));
+            let _ = writeln!(text, "  {:>labels$}  {seats}", isolate(&row.row_number));
         }
     }
     if let Some(front) = plan.front() {
@@ -33,7 +34,7 @@ pub(super) fn draw(plan: &Plan) -> String {
     }
     let _ = writeln!(text, "\n{}", count_with_noun(plan.seating.seats().count(), "seat", "seats"));
     for ((letter, meaning), seats) in legend {
-        let _ = writeln!(text, "  {letter}  {seats:>6}  {}", sanitize(&meaning));
+        let _ = writeln!(text, "  {letter}  {seats:>6}  {}", isolate(&meaning));
     }
     text
 }
@@ -117,12 +118,6 @@ fn seat_letter(plan: &Plan, drawn: &DrawnSeat<'_>) -> (char, String) {
             (letter, format!("{name}{}", price.unwrap_or_default()))
         }
     }
-}
-
-/// Replaces control characters in text from an untrusted file, so that it cannot send escape codes to the
-/// terminal.
-pub fn sanitize(text: &str) -> String {
-    text.chars().map(|c| if c.is_control() { '\u{fffd}' } else { c }).collect()
 }
 
 #[cfg(test)]

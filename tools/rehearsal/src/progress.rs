@@ -82,5 +82,5 @@ pub(super) fn print_json_line(key: &str, value: &impl Serialize) {
 
 #[allow(clippy::print_stderr, reason = "progress goes to stderr, to keep stdout for the report")]
 pub(super) fn print_to_stderr(text: &str) {
-    eprintln!("{text}");
+    eprintln!("{}", usher_text::user_text::escape_controls(text));
 }

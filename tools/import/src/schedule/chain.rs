@@ -11,6 +11,7 @@ use std::sync::Arc;
 use usher_events::calendar::BusinessDay;
 use usher_events::time::Timestamp;
 use usher_halls::{StatedHall, short_list};
+use usher_text::user_text::{escape_line, isolate};
 
 use self::hall_folder::HallFolder;
 pub(super) use self::moved_rows::moved_rows;
@@ -26,7 +27,6 @@ use super::{
 };
 use crate::files::{InputFile, MAX_ERRORS, MappingField};
 use crate::sheet;
-use crate::text::sanitize;
 
 /// Twice a week of the largest chains.
 const MAX_CHAIN_SHOWINGS: usize = 100_000;
@@ -183,7 +183,7 @@ impl<'a> ChainSchedule<'a> {
         notes.extend(
             ignored_lines.iter().map(|it| format!("line {it}: ignored as a title, total or footnote")),
         );
-        notes.extend(ignored_columns.iter().map(|it| format!("column `{}`: ignored", sanitize(it))));
+        notes.extend(ignored_columns.iter().map(|it| format!("column `{}`: ignored", isolate(it))));
 
         let folder = hall_folder.map(HallFolder::read).transpose()?.unwrap_or_default();
         Ok(Self {
@@ -223,7 +223,7 @@ impl<'a> ChainSchedule<'a> {
             format!(
                 "the price table has rows for {}, and there is no such venue\n  correct the spelling, or confirm them with \
                  --ignore-unused-rows",
-                sanitize(&short_list(names.into_iter()))
+                isolate(short_list(names.into_iter()))
             )
         }))
     }
@@ -329,14 +329,14 @@ fn venues_of(
 
 fn several_files(hall: &str, paths: &[PathBuf]) -> ScheduleError {
     let paths = short_list(paths.iter().map(|path| path.display().to_string()));
-    ScheduleError::Invalid(sanitize(&format!("--halls has several files for `{hall}`; keep one: {paths}")))
+    ScheduleError::Invalid(escape_line(format!("--halls has several files for `{hall}`; keep one: {paths}")))
 }
 
 fn unknown_halls(venue: &ChainVenue, missing: &[String], known: &[&StatedHall]) -> ScheduleError {
     let here = known.iter().filter(|it| it.venue.as_deref().map(name_key) == Some(name_key(&venue.id)));
     let names = BTreeSet::from_iter(here.map(|it| it.hall_name.as_ref().unwrap_or(&it.name).clone()));
-    let example = sanitize(&format!("{}/{}.csv", venue.name, missing[0]));
-    let missing = sanitize(&short_list(missing.iter().map(|name| format!("`{name}`"))));
+    let example = escape_line(format!("{}/{}.csv", venue.name, missing[0]));
+    let missing = isolate(short_list(missing.iter().map(|name| format!("`{name}`"))));
 
     ScheduleError::Invalid(if names.is_empty() {
         format!(
@@ -347,7 +347,7 @@ fn unknown_halls(venue: &ChainVenue, missing: &[String], known: &[&StatedHall]) 
         format!(
             "the venue has no hall {missing}; it has {}\n  check the spelling. If a hall has a new name, rename it in the \
              console first. If it is new, add --halls FOLDER, with a file such as `{example}`",
-            sanitize(&short_list(names.into_iter()))
+            isolate(short_list(names.into_iter()))
         )
     })
 }

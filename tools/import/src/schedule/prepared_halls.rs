@@ -12,6 +12,7 @@ use usher_events::plan::Plan;
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
 use usher_halls::{BlockScope, Standard, StatedHall, is_same_list};
+use usher_text::user_text::{escape_line, isolate};
 
 pub use self::from_venues::ScheduledHalls;
 use super::blocks;
@@ -25,7 +26,6 @@ use super::other_openings::{OtherOpening, renamed_halls};
 use super::standards::PriceDoubt;
 use super::{Hall, OpeningContent, Programme, ScheduleCheck, ScheduleError, ScheduledShowing};
 use crate::prices::TableMapping;
-use crate::text::sanitize;
 
 #[derive(Default)]
 pub(super) struct PreparedHalls {
@@ -124,7 +124,7 @@ impl PreparedHalls {
             let plan = read_hall(file, mapping, &mut self.encodings)?;
             let venue = file.venue.as_ref().map(|name| self.programme.venue_id(name).to_owned());
             let venue = venue.as_deref();
-            let name = sanitize(&plan.seating.name);
+            let name = isolate(&plan.seating.name);
             // An interrupted import leaves a spare plan, which does not know its venue.
             self.programme
                 .halls
@@ -252,7 +252,7 @@ impl PreparedHalls {
 
         // Not a warning, because `--strict` would then refuse a layout from which a broken seat was removed.
         for block in unmatched {
-            let seats = sanitize(&format!("{}, {}", hall.place_name(), blocks::describe(&block)));
+            let seats = escape_line(format!("{}, {}", hall.place_name(), blocks::describe(&block)));
             self.notes.push(format!(
                 "blocked seats that the new layout lacks: {seats}\n  if they were renamed, block them again"
             ));
@@ -294,7 +294,7 @@ impl PreparedHalls {
         let added = self.programme.halls.iter().filter(|it| it.is_from_file() && self.is_added(it, check));
         String::from_iter(added.map(|hall| {
             let seats = seat_ids(&self.plans[&hall.plan]).count();
-            format!("hall `{}`: new, with {seats} seats\n", sanitize(&hall.place_name()))
+            format!("hall `{}`: new, with {seats} seats\n", isolate(hall.place_name()))
         }))
     }
 
@@ -308,7 +308,7 @@ impl PreparedHalls {
                     "check its spelling, and if several venues have such a hall, write --hall VENUE/NAME=FILE"
                 }
             };
-            let name = sanitize(&hall.place_name());
+            let name = isolate(hall.place_name());
             format!("hall `{name}`: not added, because no imported showing uses it\n  {remedy}")
         }))
     }

@@ -9,6 +9,7 @@ use std::path::Path;
 
 use usher_events::prices::{PriceBasis, Prices};
 use usher_halls::{price_differences, price_list};
+use usher_text::user_text::{escape_line, isolate};
 
 pub(super) use self::repricing::describe_repricing;
 pub(super) use self::summary::{left_out_of_new_standard, summary};
@@ -19,7 +20,6 @@ use super::warnings::{Warning, WarningKind};
 use super::{Change, Hall, Programme, ScheduleCheck, ScheduleLine, ScheduledShowing};
 use crate::cause::Cause;
 use crate::files::ImportError;
-use crate::text::sanitize;
 use crate::{count_with_noun, describe_error};
 
 pub(super) const PRICES_REMEDY: &str = "state the standard prices with a table: --prices FILE --new-standard";
@@ -66,7 +66,7 @@ impl<'a> Preview<'a> {
         let place =
             self.places.venue(showing).into_iter().chain(self.places.hall(showing).map(Hall::shown_name));
         let parts = showing.all_titles().map(String::as_str).chain(place).chain(showing.band.as_deref());
-        let parts = Vec::from_iter(parts.filter(|it| !it.is_empty()));
+        let parts = Vec::from_iter(parts.filter(|it| !it.is_empty()).map(isolate));
         let sold = self.programme.sold.get(&showing.showing).map(|seats| {
             let bookings = self.programme.bookings.get(&showing.showing).copied().unwrap_or(0);
             format!(" [bookings: {bookings}, seats booked or held: {seats}]")
@@ -94,7 +94,7 @@ impl<'a> Preview<'a> {
             ]
         };
         let arrow = |old: Option<String>, new: Option<String>| {
-            let shown = |value: Option<String>| value.unwrap_or_else(|| "none".to_owned());
+            let shown = |value: Option<String>| value.map_or_else(|| "none".to_owned(), isolate);
             (old != new).then(|| format!("{} -> {}", shown(old), shown(new)))
         };
 
@@ -214,13 +214,13 @@ pub(super) fn describe(check: &ScheduleCheck, programme: &Programme, notes: &[St
 
     let mut text = String::new();
     for (label, showing, details) in entries {
-        let _ = writeln!(text, "{label}: {}", sanitize(&preview.summary(showing)));
-        text.extend(details.iter().map(|detail| format!("  {}\n", sanitize(detail))));
+        let _ = writeln!(text, "{label}: {}", preview.summary(showing));
+        text.extend(details.iter().map(|detail| format!("  {}\n", escape_line(detail))));
     }
 
     text.extend(close_start_warnings(check));
     for band in unused_bands(check, &preview).into_iter().filter(|_| !programme.is_in_chain) {
-        let band = sanitize(band);
+        let band = isolate(band);
         let _ = writeln!(text, "band `{band}`: the file gives it to no showing; name it in a `Band` column");
     }
 
@@ -228,7 +228,7 @@ pub(super) fn describe(check: &ScheduleCheck, programme: &Programme, notes: &[St
         let _ = writeln!(text, "line {line}: ignored as a title, total or footnote");
     }
     for column in &check.ignored_columns {
-        let _ = writeln!(text, "column `{}`: ignored", sanitize(column));
+        let _ = writeln!(text, "column `{}`: ignored", isolate(column));
     }
 
     text.extend(notes.iter().map(|note| format!("note: {note}\n")));
@@ -251,7 +251,7 @@ pub(super) fn warning(warning: &Warning) -> String {
             "cancel them yourself if they do not take place, or confirm them with --keep ID"
         }
     };
-    format!("{}\n  {remedy}", sanitize(&warning.message))
+    format!("{}\n  {remedy}", escape_line(&warning.message))
 }
 
 /// Returns a hint about the command-line flag that resolves `error`, if there is one.

@@ -11,6 +11,7 @@ use usher_events::plan::Plan;
 use usher_events::prices::{PriceBasis, Prices};
 use usher_events::time::Timestamp;
 use usher_halls::{StatedHall, price_list, short_list};
+use usher_text::user_text::escape_line;
 
 pub use self::options::RepricingOptions;
 pub use self::problems::check_prices;
@@ -27,7 +28,6 @@ use super::warnings::Warnings;
 use super::{Hall, OpeningContent, Programme, ScheduleError, ScheduledShowing, preview};
 use crate::band_names::band_key;
 use crate::files::ImportError;
-use crate::text::sanitize;
 
 /// What new prices do to one opening.
 #[derive(Debug, Default)]
@@ -294,7 +294,7 @@ fn price_bands<'s>(
 /// Returns `None` if there are no `items`.
 fn list_with_remedy(cause: &str, items: impl Iterator<Item = String>, remedy: &str) -> Option<String> {
     let items = short_list(BTreeSet::from_iter(items).into_iter());
-    (!items.is_empty()).then(|| format!("{cause}: {}\n  {remedy}", sanitize(&items)))
+    (!items.is_empty()).then(|| format!("{cause}: {}\n  {remedy}", escape_line(&items)))
 }
 
 /// Returns the showing with the `table`'s standard prices, unless it has them already.
@@ -316,7 +316,7 @@ fn with_new_standard(
 fn check_fully_priced(hall: &Hall) -> Result<(), ScheduleError> {
     match hall.table_standard() {
         Some(table) if !hall.is_priced_with(table) => {
-            Err(ScheduleError::Invalid(sanitize(&hall.unpriced_seats_error(table).to_string())))
+            Err(ScheduleError::Invalid(escape_line(hall.unpriced_seats_error(table))))
         }
         _ => Ok(()),
     }

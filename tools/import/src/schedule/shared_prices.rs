@@ -7,6 +7,7 @@ use std::sync::{Arc, OnceLock};
 use usher_events::plan::{Category, Plan};
 use usher_events::prices::Prices;
 use usher_halls::{is_same_list, short_list};
+use usher_text::user_text::isolate;
 
 use super::halls::Room;
 use super::inputs::{EncodingNotes, read_file, set_prices};
@@ -17,7 +18,6 @@ use crate::files::ImportError;
 use crate::prices::{
     ParsedPrices, PlaceNames, PriceFile, PriceGroup, PriceHints, TableMapping, apply_prices,
 };
-use crate::text::sanitize;
 
 /// Keeps the table after its first use. Clones share it.
 #[derive(Clone, Default)]
@@ -175,7 +175,7 @@ impl<'a> UnusedGroups<'a> {
             format!(
                 "the price table has rows for {}, which match no hall, while halls take their prices from other rows\n  \
                  correct the spelling in the table, or confirm that they are for other halls with --ignore-unused-rows",
-                sanitize(&names)
+                isolate(&names)
             )
         })
     }

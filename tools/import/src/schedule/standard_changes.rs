@@ -6,12 +6,12 @@ use jiff::civil::Date;
 use serde::Serialize;
 use usher_events::prices::Prices;
 use usher_halls::{levels_amounts, price_differences};
+use usher_text::user_text::escape_line;
 
 use super::options::TablePurpose;
 use super::standards::HallStandard;
 use super::{Hall, ScheduleError};
 use crate::prices::PriceGroup;
-use crate::text::sanitize;
 
 const MAX_NAMED_HALLS: usize = 10;
 pub(super) const MIXED_STANDARDS: &str = "halls whose standard prices differ would get the same prices";
@@ -194,6 +194,6 @@ pub fn check_replaced_standards<'a>(
 pub(super) fn mixed_standards_problem<'a>(
     halls: impl IntoIterator<Item = &'a ReplacedStandard>,
 ) -> Option<String> {
-    let amounts = sanitize(&amounts_by_hall(&flattened(halls)));
+    let amounts = escape_line(amounts_by_hall(&flattened(halls)));
     (!amounts.is_empty()).then(|| format!("{MIXED_STANDARDS} ({amounts})\n  {MIXED_STANDARDS_REMEDY}"))
 }

@@ -10,6 +10,7 @@ use usher_events::calendar::business_day;
 use usher_events::plan::{Money, Plan};
 use usher_events::prices::{PriceBasis, Prices, TicketType};
 use usher_events::time::Timestamp;
+use usher_text::user_text::guard_formula;
 
 use super::cells::MAX_HOUR;
 use super::halls::{CURRENT_PRICES, venue_key};
@@ -219,10 +220,8 @@ fn to_csv<const N: usize>(headings: [(&str, bool); N], rows: &[[String; N]]) -> 
     let is_used =
         |at: &usize| headings[*at].1 || rows.iter().any(|row| !["", "-"].contains(&row[*at].as_str()));
     let used = Vec::from_iter((0..N).filter(is_used));
-    // A leading space stops a spreadsheet from running the text as a formula, and the import trims it.
-    let inert = |cell: &str| {
-        format!("{}{cell}", if cell.len() > 1 && cell.starts_with(['=', '+', '-', '@']) { " " } else { "" })
-    };
+    // The import removes the guard. A lone dash is no formula, and means that a ticket type is not sold.
+    let inert = |cell: &str| if cell == "-" { cell.to_owned() } else { guard_formula(cell) };
     let mut writer = csv::WriterBuilder::new().terminator(csv::Terminator::CRLF).from_writer(Vec::new());
     for row in [&headings.map(|(heading, _)| heading.to_owned())].into_iter().chain(rows) {
         // Writing rows of equal length to memory cannot fail.

@@ -2,11 +2,12 @@
 
 use std::collections::HashMap;
 
+use usher_text::user_text::isolate;
+
 use crate::schedule::marks::Mark;
 use crate::schedule::names::ShownPlaces;
 use crate::schedule::times::wall_clock;
 use crate::schedule::{Change, Programme, ScheduleCheck, ScheduleOptions, ScheduledShowing};
-use crate::text::sanitize;
 
 /// Returns a question for each imported showing that has lost its row, while its film gets a new one in that hall on that
 /// day. A chain's file is the whole week, so it seldom only adds a showing.
@@ -32,7 +33,7 @@ pub(in crate::schedule) fn moved_rows(
             "line {line} adds a showing of {}, and the file no longer has the one at {start}\n  \
              to cancel that one, if it is unsold: --remove-omitted --change {id}\n  to have both: --keep {id}\n  \
              to move it with its buyers and prices, reschedule it in the console first",
-            sanitize(&old.title)
+            isolate(&old.title)
         ))
     }))
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use usher_events::prices::Prices;
 use usher_halls::{StatedHall, place_name, short_list};
+use usher_text::user_text::isolate;
 
 use super::PreparedHalls;
 use crate::schedule::halls::{Halls, venue_key};
@@ -12,7 +13,6 @@ use crate::schedule::names::{hall_slug, stated_name_keys};
 use crate::schedule::next_opening::{EarlierHall, EarlierOpening};
 use crate::schedule::rows::Entry;
 use crate::schedule::{Programme, ScheduleError};
-use crate::text::sanitize;
 
 struct ScheduledHall {
     /// The venue and name, for messages.
@@ -72,7 +72,7 @@ impl PreparedHalls {
 
         let mut errors = String::new();
         for (key, ScheduledHall { label, in_draft }) in &scheduled.0 {
-            let label = sanitize(label);
+            let label = isolate(label);
             let mut candidates = offered.remove(key).unwrap_or_default();
             if candidates.len() > 1 {
                 let ids = short_list(candidates.iter().map(|(id, _)| format!("`{id}`")));

@@ -5,6 +5,7 @@ use std::collections::HashSet;
 
 use usher_events::prices::Prices;
 use usher_halls::{is_same_list, price_differences};
+use usher_text::user_text::escape_line;
 
 use super::PreparedHalls;
 use crate::prices::TableMapping;
@@ -14,7 +15,6 @@ use crate::schedule::preview::PRICES_REMEDY;
 use crate::schedule::shared_prices::{SharedPrices, UnusedGroups, all_categories};
 use crate::schedule::standards::Standards;
 use crate::schedule::{Hall, ImportFiles, ScheduleCheck, ScheduleError};
-use crate::text::sanitize;
 
 /// Returns whether the import gives any showing in `hall` the standard prices, or has no showing there to tell by.
 fn relies_on_standard(check: &ScheduleCheck, hall: &Hall) -> bool {
@@ -128,7 +128,7 @@ impl PreparedHalls {
 
         Vec::from_iter(open.map(|(hall, doubt)| {
             let opening = hall.origin.as_deref().unwrap_or_default();
-            let cause = sanitize(&format!("{} in `{opening}`: {doubt}", hall.place_name()));
+            let cause = escape_line(format!("{} in `{opening}`: {doubt}", hall.place_name()));
             format!("{cause}\n  {PRICES_REMEDY}")
         }))
     }
@@ -149,7 +149,7 @@ impl PreparedHalls {
                 "{}: the draft lacks a price change of the earlier opening: {change}",
                 hall.place_name()
             );
-            Some(format!("{}\n  {PRICES_REMEDY}", sanitize(&cause)))
+            Some(format!("{}\n  {PRICES_REMEDY}", escape_line(&cause)))
         }))
     }
 

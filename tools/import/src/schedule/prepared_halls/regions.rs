@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
+use usher_text::user_text::isolate;
+
 use super::PreparedHalls;
 use crate::files::listed;
 use crate::schedule::halls::venue_key;
 use crate::schedule::{Change, ScheduleCheck};
-use crate::text::sanitize;
 
 impl PreparedHalls {
     /// Moves the file's venue to `region`. In a file with several venues, `region` is meant for those that have none,
@@ -60,7 +61,7 @@ impl PreparedHalls {
             self.notes.push(format!(
                 "--region does not move {}, because the file has several venues\n  to move a venue, import its \
                  showings from a file of their own",
-                sanitize(&listed(elsewhere.into_iter()))
+                isolate(listed(elsewhere.into_iter()))
             ));
         }
     }

@@ -2,12 +2,13 @@
 
 use std::fmt::Write as _;
 
+use usher_text::user_text::escape_line;
+
 use super::Preview;
 use super::summary::{NEW_STANDARD_HEADING, changed_standards};
 use crate::schedule::standard_changes::StandardChange;
 use crate::schedule::standards::HallStandard;
 use crate::schedule::{Programme, ScheduledShowing};
-use crate::text::sanitize;
 
 pub(in crate::schedule) fn describe_repricing(
     programme: &Programme,
@@ -22,17 +23,17 @@ pub(in crate::schedule) fn describe_repricing(
     let preview = Preview::new(programme);
     let mut text = if changes.is_empty() { String::new() } else { format!("{NEW_STANDARD_HEADING}:\n") };
     for line in changed_standards(changes.iter().map(|(standard, change)| (standard.hall, change))) {
-        let _ = writeln!(text, "  {}", sanitize(&line));
+        let _ = writeln!(text, "  {}", escape_line(&line));
     }
     for showing in repriced {
-        let _ = writeln!(text, "repriced: {}", sanitize(&preview.summary(showing)));
+        let _ = writeln!(text, "repriced: {}", preview.summary(showing));
         if showing.band.is_some() {
-            let _ = writeln!(text, "  prices: {}", sanitize(&preview.price_list(showing)));
+            let _ = writeln!(text, "  prices: {}", escape_line(preview.price_list(showing)));
         }
     }
     for showing in kept {
-        let _ = writeln!(text, "kept: {}", sanitize(&preview.summary(showing)));
-        let _ = writeln!(text, "  prices: {}", sanitize(&preview.price_list(showing)));
+        let _ = writeln!(text, "kept: {}", preview.summary(showing));
+        let _ = writeln!(text, "  prices: {}", escape_line(preview.price_list(showing)));
     }
     text
 }

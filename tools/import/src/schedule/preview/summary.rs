@@ -7,6 +7,7 @@ use usher_events::plan::Plan;
 use usher_events::prices::{PriceBasis, Prices};
 use usher_events::time::Timestamp;
 use usher_halls::{BlockScope, StandardSource, named_amounts, price_differences, short_list};
+use usher_text::user_text::escape_line;
 
 use crate::count_with_noun;
 use crate::schedule::blocks;
@@ -16,7 +17,6 @@ use crate::schedule::prepared_halls::PreparedHalls;
 use crate::schedule::standard_changes::StandardChange;
 use crate::schedule::standards::{HallStandard, ShowingsByHall, Standards};
 use crate::schedule::{Hall, Programme, ScheduleCheck, ScheduleOptions, ScheduledShowing};
-use crate::text::sanitize;
 
 pub(super) const NEW_STANDARD_HEADING: &str = "Standard prices from now on";
 
@@ -39,7 +39,7 @@ pub(in crate::schedule) fn summary(
     String::from_iter(sections.into_iter().filter(|(_, lines)| !lines.is_empty()).map(|(heading, lines)| {
         format!(
             "{heading}:\n{}",
-            String::from_iter(lines.iter().map(|line| format!("  {}\n", sanitize(line))))
+            String::from_iter(lines.iter().map(|line| format!("  {}\n", escape_line(line))))
         )
     }))
 }
@@ -185,7 +185,10 @@ pub(in crate::schedule) fn left_out_of_new_standard(
     if !openings.is_empty() {
         left_out.push(format!("{openings}; if one of them needs these prices, use `usher schedule reprice`"));
     }
-    left_out.iter().map(|what| format!("the new standard prices do not change {}", sanitize(what))).collect()
+    left_out
+        .iter()
+        .map(|what| format!("the new standard prices do not change {}", escape_line(what)))
+        .collect()
 }
 
 fn blocked_seats(hall: &Hall, plan: &Plan) -> Vec<String> {

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use jiff::civil::Date;
 use usher_halls::{have_conflicting_amounts, short_list};
+use usher_text::user_text::escape_line;
 
 use crate::prices::{HallMapping, PriceHints, TableMapping};
 use crate::schedule::halls::venue_key;
@@ -12,7 +13,6 @@ use crate::schedule::names::{hall_key, name_key};
 use crate::schedule::shared_prices::PriceFileCache;
 use crate::schedule::standards::{HallStandard, Standards};
 use crate::schedule::{Hall, ScheduleError};
-use crate::text::sanitize;
 
 /// The halls and the price table of `usher schedule reprice`.
 #[derive(Debug, clap::Args)]
@@ -112,5 +112,5 @@ fn find_hall<'s, 'a>(
         }
         _ => format!("several venues have a hall `{name}`; choose from {}", arguments(&found)),
     };
-    Err(ScheduleError::Invalid(format!("--hall: {}", sanitize(&cause))))
+    Err(ScheduleError::Invalid(format!("--hall: {}", escape_line(&cause))))
 }

@@ -6,6 +6,7 @@ use jiff::civil::Date;
 use usher_events::ids::OpeningId;
 use usher_events::prices::{PriceBasis, Prices};
 use usher_halls::{Standard, StatedHall, have_conflicting_amounts};
+use usher_text::user_text::escape_line;
 
 use super::{PlannedRepricing, RepricingOptions, list_with_remedy};
 use crate::band_names::{band_key, is_misspelling};
@@ -16,7 +17,6 @@ use crate::schedule::shared_prices::UnusedGroups;
 use crate::schedule::standard_changes::{ReplacedStandard, StandardChange, mixed_standards_problem};
 use crate::schedule::standards::HallStandard;
 use crate::schedule::{Hall, Programme, ScheduleError, ScheduledShowing};
-use crate::text::sanitize;
 
 /// Another opening that uses a hall from `day` on, after the one that changes.
 #[derive(Debug)]
@@ -69,7 +69,7 @@ impl Findings {
             if let Some(similar) =
                 in_table().find(|name| is_new && !is_recorded(name) && is_misspelling(band, name))
             {
-                let cause = sanitize(&format!(
+                let cause = escape_line(format!(
                     "showings have the band `{band}`, but the price table has `{similar}`"
                 ));
                 self.problems

@@ -27,7 +27,7 @@ fn ids(showings: &[ScheduledShowing]) -> Vec<&str> {
     showings.iter().map(|it| it.showing.as_str()).collect()
 }
 
-fn described(check: &ScheduleCheck, opening: &Value) -> String {
+pub(super) fn described(check: &ScheduleCheck, opening: &Value) -> String {
     preview::describe(check, &serde_json::from_value(opening.clone()).unwrap(), &[])
 }
 
@@ -261,7 +261,7 @@ fn the_schedule_template_imports_unchanged() {
     for language in [TemplateLanguage::En, TemplateLanguage::Ko] {
         let schedule = templates(&opening, language).schedule;
         assert!(
-            schedule.contains("\" =1+1") && schedule.contains("Morning") && schedule.contains("2관"),
+            schedule.contains("\"'=1+1") && schedule.contains("Morning") && schedule.contains("2관"),
             "{schedule}"
         );
         let check = check_bytes(schedule.as_bytes(), &json!({"remove_omitted": true}), &opening);

@@ -65,3 +65,14 @@ fn a_renamed_venue_and_hall_are_found_by_either_name_and_shown_by_the_new_one() 
     let template = corrections::templates(&opening, TemplateLanguage::En).schedule;
     assert!(template.contains("Harbour,Dolby"), "{template}");
 }
+
+#[test]
+fn a_title_adds_no_line_to_the_preview_and_a_hebrew_one_is_isolated() {
+    let opening = published(json!([]));
+    let rows = "\"A\u{202e}\u{2028}cancelled: B\",1,2027-03-02,10:00\nסרט 2,1,2027-03-02,20:00";
+
+    let preview = corrections::described(&corrections::answered(rows, json!({}), &opening), &opening);
+
+    assert!(!preview.contains(['\u{202e}', '\u{2028}']) && preview.contains(r"A\u202e"), "{preview}");
+    assert!(preview.contains("20:00  \u{2068}סרט 2\u{2069} · "), "{preview}");
+}
