@@ -67,6 +67,10 @@ impl SaleState {
         }
         if !matches!(event, Event::RefusalsCounted(_)) {
             check.require(!self.is_archived(check.at), "an opening that is not archived");
+            // Only an overdue timer gets here, after an outage or a jump of the clock. The half year begins again.
+            if self.is_long_over(check.at) {
+                self.closed_at = check.at;
+            }
         }
 
         self.seats.ended = if check.is_before_0_10 { EndedShowings::Sold } else { EndedShowings::NotSold };
@@ -196,11 +200,15 @@ impl SaleState {
         self.used_ids.insert(*id);
     }
 
-    fn is_archived(&self, at: Timestamp) -> bool {
+    fn is_long_over(&self, at: Timestamp) -> bool {
         let last_start = || self.seats.showings.iter().map(|shown| shown.showing.starts_at).max();
         self.is_closed()
             && at >= self.closed_at.plus_s(ARCHIVED_AFTER_S)
             && at >= last_start().unwrap_or(self.schedule.closes_at).plus_s(ARCHIVED_AFTER_S)
+    }
+
+    fn is_archived(&self, at: Timestamp) -> bool {
+        self.is_long_over(at)
             && self.holds.by_deadline.is_empty()
             && self.bookings.next_cancellation().is_none()
             && self.tickets.window_places.is_empty()
