@@ -1,10 +1,13 @@
 //! Formats numbers, durations and times for people to read.
 
+use std::fmt::Display;
+
 use jiff::ZonedDateTime;
 use jiff::tz::TimeZone;
 use serde::Serialize;
 use usher_events::plan::Money;
 use usher_events::time::Timestamp;
+use usher_text::user_text::isolate;
 
 use crate::messages::say;
 
@@ -42,11 +45,17 @@ pub fn api_name(value: &impl Serialize) -> String {
     value.as_str().unwrap_or("unknown").to_owned()
 }
 
+/// Joins names that users chose, each as an isolated piece.
+pub(crate) fn join_names(names: impl IntoIterator<Item = impl Display>, separator: &str) -> String {
+    Vec::from_iter(names.into_iter().map(isolate)).join(separator)
+}
+
+/// Shortens `text`, and ends the isolation of a name that it cuts through.
 pub(crate) fn truncate_chars(text: String, max_chars: usize) -> String {
-    match text.char_indices().nth(max_chars) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text,
-    }
+    let Some((end, _)) = text.char_indices().nth(max_chars) else { return text };
+    let kept = &text[..end];
+    let open = kept.matches('\u{2068}').count().saturating_sub(kept.matches('\u{2069}').count());
+    format!("{kept}…{}", "\u{2069}".repeat(open))
 }
 
 const SECOND_MS: i64 = 1_000;
@@ -194,6 +203,11 @@ mod tests {
             ["0.4 s", "11.8 s", "58 s", "2 min 24 s", "2 min", "3 h 5 min", "1 day", "2 days"]
         );
         assert_eq!(Language::Korean.format_duration(144_000), "2분 24초");
+    }
+
+    #[test]
+    fn a_shortened_right_to_left_name_stays_isolated() {
+        assert_eq!(truncate_chars(isolate("אולם"), 3), isolate("או…"));
     }
 
     #[test]

@@ -10,6 +10,8 @@ use usher_events::plan::{Money, Plan, Seat, SeatKind, Showing};
 use usher_events::prices::{Fares, Prices};
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
 
+use crate::formatting::join_names;
+
 /// A hall's seating plan, with its seats indexed in plan order.
 #[derive(Debug, Default)]
 pub struct Hall {
@@ -189,7 +191,7 @@ impl Halls {
 
     /// Names a hall with its venue, such as `Gangnam · Hall 1`.
     pub(crate) fn place_name(&self, venue: Option<&str>, plan: &PlanName) -> String {
-        Vec::from_iter(self.venue_name(venue).into_iter().chain([self.hall_name(venue, plan)])).join(" · ")
+        join_names(self.venue_name(venue).into_iter().chain([self.hall_name(venue, plan)]), " · ")
     }
 
     /// Returns the showing's index and, for each seat of its current hall, the seat's index in the new hall.
@@ -219,7 +221,7 @@ impl Halls {
     pub fn seat_labels(&self, showing: u32, seats: &[u32]) -> String {
         let Some(state) = self.showing_at(showing) else { return String::new() };
         let labels = seats.iter().filter_map(|seat| state.hall.labels().get(*seat as usize));
-        labels.map(|label| &**label).collect::<Vec<_>>().join(" ")
+        join_names(labels, " ")
     }
 
     /// Returns the ids of the given seats of a showing.

@@ -4,6 +4,7 @@ use std::sync::LazyLock;
 
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
+use usher_text::user_text::isolate;
 
 use crate::formatting::{Language, format_count};
 
@@ -14,7 +15,8 @@ const KOREAN_FLUENT_FILES: [&str; 2] =
 
 /// Formats a localised message as plain text: `say!(language, "seats-sold", seats = 12, hall = name)`.
 ///
-/// Numbers select plural forms, and integers are printed with thousands separators.
+/// Numbers select plural forms, and integers are printed with thousands separators. Each text is [isolated](isolate),
+/// because it may be a name that a user chose.
 macro_rules! say {
     ($language:expr, $id:expr $(, $name:ident = $value:expr)* $(,)?) => {
         $language.message($id, vec![$((stringify!($name), fluent_bundle::FluentValue::from($value))),*])
@@ -24,8 +26,7 @@ pub(crate) use say;
 
 fn build_bundle(locale: &str, files: [&str; 2]) -> FluentBundle<FluentResource> {
     let mut bundle = FluentBundle::new_concurrent(locale.parse().into_iter().collect());
-    // Disable Unicode isolation marks: terminals display them, and neither language is written from right to
-    // left.
+    // Fluent would put isolation marks around every value, and some terminals display them.
     bundle.set_use_isolating(false);
     bundle.set_formatter(Some(|value, _| match value {
         FluentValue::Number(number) => number.as_string().parse::<u64>().ok().map(format_count),
@@ -44,7 +45,10 @@ impl Language {
             [build_bundle("en", ENGLISH_FLUENT_FILES), build_bundle("ko", KOREAN_FLUENT_FILES)]
         });
         let bundle = &BUNDLES[self as usize];
-        let values = FluentArgs::from_iter(values);
+        let values = FluentArgs::from_iter(values.into_iter().map(|(name, value)| match value {
+            FluentValue::String(text) => (name, FluentValue::from(isolate(text))),
+            value => (name, value),
+        }));
         let mut errors = Vec::new();
         let pattern = bundle.get_message(id).and_then(|message| message.value());
         let text = pattern.map(|pattern| bundle.format_pattern(pattern, Some(&values), &mut errors));

@@ -42,10 +42,11 @@ use usher_events::event::{Event, LobbyClosed};
 use usher_events::ids::ActorHeader;
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
+use usher_text::user_text::{escape_controls, isolate};
 
 use self::action_totals::KeyTotals;
 use self::key_names::KeyNames;
-use crate::formatting::{Language, TimeFormatter, api_name};
+use crate::formatting::{Language, TimeFormatter, api_name, join_names};
 use crate::halls::ShowingState;
 use crate::history::{History, OpeningEvent};
 use crate::rule_checker::Rule;
@@ -77,8 +78,8 @@ pub struct Report<'a> {
 /// Choices that affect a report's content.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct ReportOptions {
-    /// Whether to leave out free text typed by staff, which can contain names.
-    pub omit_reasons: bool,
+    /// Whether to include free text typed by staff, which can contain names.
+    pub include_reasons: bool,
     /// A time after the last record up to which nothing more happened. Showings end without a record, and their unpaid
     /// bookings then count as never collected.
     pub now: Option<Timestamp>,
@@ -153,7 +154,7 @@ impl<'a> ReportPage<'a> {
                     meta name="viewport" content="width=device-width, initial-scale=1";
                     meta http-equiv="Content-Security-Policy"
                         content={ "default-src 'none'; style-src 'sha256-" (hash) "'" };
-                    title { (t!(self, "report")) ": " (self.history.title()) }
+                    title { (t!(self, "report")) ": " (isolate(self.history.title())) }
                     style { (PreEscaped(&style)) }
                 }
                 body {
@@ -168,7 +169,7 @@ impl<'a> ReportPage<'a> {
             }
             "\n"
         };
-        page.into_string()
+        escape_controls(&page.into_string())
     }
 
     /// Renders a report section. Its heading is the message `{id}-question` followed by `answer`, and its
@@ -225,9 +226,9 @@ impl<'a> ReportPage<'a> {
         if rest == 0 { list } else { t!(self, "and-more", list = list, n = rest) }
     }
 
-    /// Quotes free text typed by staff. All such text must pass through here, so that a report can omit it.
+    /// Quotes free text typed by staff. All such text must pass through here, because a report omits it by default.
     fn quote(&self, text: Option<&str>) -> Markup {
-        html! { @if let Some(text) = text.filter(|_| !self.figures.reasons_omitted) { " “" (text) "”" } }
+        html! { @if let Some(text) = text.filter(|_| !self.figures.reasons_omitted) { " “" (isolate(text)) "”" } }
     }
 
     fn setting_text(&self) -> SettingText<'_> {
@@ -287,7 +288,7 @@ impl<'a> ReportPage<'a> {
         if self.showings_titled(&showing.title) > 1 {
             parts.push(halls.hall_name(showing.venue.as_deref(), &showing.plan));
         }
-        parts.join(" · ")
+        join_names(parts, " · ")
     }
 
     fn showings_titled(&self, title: &str) -> usize {

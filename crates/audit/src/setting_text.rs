@@ -6,6 +6,7 @@ use usher_events::plan::Money;
 use usher_events::policy::Phase;
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
+use usher_text::user_text::isolate;
 
 use crate::formatting::{Language, TimeFormatter, format_count, truncate_chars};
 use crate::messages::say;
@@ -16,7 +17,7 @@ const MAX_VALUE_CHARS: usize = 200;
 
 fn quoted_texts(value: &Value) -> String {
     match value {
-        Value::String(text) => format!("“{text}”"),
+        Value::String(text) => format!("“{}”", isolate(text)),
         Value::Array(texts) => Vec::from_iter(texts.iter().map(quoted_texts)).join(", "),
         Value::Object(texts) => Vec::from_iter(texts.values().map(quoted_texts)).join(", "),
         Value::Null | Value::Bool(_) | Value::Number(_) => value.to_string(),
@@ -102,7 +103,7 @@ impl SettingText<'_> {
 
     fn describe_prices(&self, Prices { category_prices, seat_prices, ticket_types }: &Prices) -> String {
         let priced = |name: &str, price: &Money| {
-            format!("{name} {}", self.language.format_money(&price.currency, price.amount))
+            format!("{} {}", isolate(name), self.language.format_money(&price.currency, price.amount))
         };
         let mut parts =
             Vec::from_iter(category_prices.iter().map(|(category, price)| priced(category, price)));
@@ -112,7 +113,7 @@ impl SettingText<'_> {
                 .category_prices
                 .iter()
                 .map(|(category, price)| format!(" {}", priced(category, price)));
-            parts.push(format!("“{}”{}", ticket_type.name, String::from_iter(prices)));
+            parts.push(format!("“{}”{}", isolate(&ticket_type.name), String::from_iter(prices)));
         }
         parts.join(", ")
     }

@@ -16,6 +16,7 @@ use usher_events::ids::{ActorHeader, Ticket};
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 use usher_events::venues::name_key;
+use usher_text::user_text::isolate;
 
 use crate::formatting::{Language, TimeFormatter};
 use crate::halls::{Hall, Halls};
@@ -162,8 +163,8 @@ impl LocalizedExplainer<'_> {
             .halls
             .showing_at(showing)
             .map(|shown| showing_label(&self.history.halls, &shown.showing));
-        let labels: Vec<&str> =
-            seats.iter().filter_map(|seat| hall.labels().get(*seat as usize)).map(|it| &**it).collect();
+        let labels =
+            Vec::from_iter(seats.iter().filter_map(|seat| hall.labels().get(*seat as usize)).map(isolate));
         format!("{} ({})", labels.join(" "), showing.unwrap_or_default())
     }
 
@@ -198,8 +199,8 @@ fn showing_label(halls: &Halls, showing: &Showing) -> String {
 /// Returns a showing's venue and title, or `None` if they would only repeat its id.
 fn describe_showing(halls: &Halls, Showing { showing, title, venue, .. }: &Showing) -> Option<String> {
     match halls.venue_name(venue.as_deref()) {
-        Some(venue) => Some(format!("{venue}, {title}")),
-        None => (name_key(title) != name_key(showing.as_str())).then(|| title.clone()),
+        Some(venue) => Some(format!("{}, {}", isolate(venue), isolate(title))),
+        None => (name_key(title) != name_key(showing.as_str())).then(|| isolate(title)),
     }
 }
 
@@ -226,7 +227,7 @@ fn join_sentences(parts: impl IntoIterator<Item = Option<String>>) -> String {
 impl Explanation {
     /// Renders the explanation as plain text. Each statement is followed by its event type and log position.
     pub fn text(&self, clock: &TimeFormatter, partition: u32) -> String {
-        let mut text = format!("{}\n\n", self.title);
+        let mut text = format!("{}\n\n", isolate(&self.title));
         let mut day = String::new();
         for Statement { when, event, says } in &self.told {
             let today = clock.day(when.at);
@@ -234,7 +235,7 @@ impl Explanation {
                 text += &format!("{today}, {}\n", clock.offset(when.at));
                 day = today;
             }
-            text += &format!("  {}  {says}\n", clock.time_with_millis(when.at));
+            text += &format!("  {}  {}\n", clock.time_with_millis(when.at), isolate(says));
             text += &format!("                {event}, {partition}.{}\n", when.offset);
         }
         for conclusion in &self.ends {

@@ -17,6 +17,7 @@ use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
 use usher_text::terminal;
+use usher_text::user_text::{escape_line, isolate};
 
 use super::reading::{self, ReadResult};
 use super::views::{ViewComparison, ViewSnapshot};
@@ -217,7 +218,8 @@ fn duplicate_showings_text(
     DuplicateShowings { external_id, showings, double_bookings }: &DuplicateShowings,
 ) -> String {
     let showings: Vec<String> = showings.iter().map(ToString::to_string).collect();
-    let shared = format!("showings share the external id `{external_id}`: {}", showings.join(", "));
+    let shared =
+        format!("showings share the external id `{}`: {}", isolate(external_id), showings.join(", "));
     if double_bookings.is_empty() {
         return format!("  WARNING {shared}; each of them can sell the same seat\n");
     }
@@ -226,6 +228,7 @@ fn duplicate_showings_text(
     for DoubleBooking { seat, since, showings: [first, second] } in
         double_bookings.iter().take(MAX_EXAMPLES_PER_RULE)
     {
+        let seat = isolate(seat);
         text +=
             &format!("            seat {seat} was booked in {second} at {since}, while booked in {first}\n");
     }
@@ -234,10 +237,10 @@ fn duplicate_showings_text(
 
 fn warning_text(Warning::OverlappingShowings(overlap): &Warning) -> String {
     let OverlappingShowings { venue, hall, starts_at, showings, seats_booked_twice } = overlap;
-    let venue = venue.as_ref().map(|venue| format!(" of `{venue}`")).unwrap_or_default();
+    let venue = venue.as_ref().map(|venue| format!(" of `{}`", isolate(venue))).unwrap_or_default();
+    let hall = isolate(hall);
     let showings: Vec<_> = showings.iter().map(ToString::to_string).collect();
-    let examples: Vec<_> =
-        seats_booked_twice.iter().take(MAX_EXAMPLES_PER_RULE).map(ToString::to_string).collect();
+    let examples: Vec<_> = seats_booked_twice.iter().take(MAX_EXAMPLES_PER_RULE).map(isolate).collect();
     let consequence = match seats_booked_twice.len() {
         0 => "each of them can sell the same seat".to_owned(),
         count => {
@@ -262,7 +265,10 @@ fn result_line(says: &str, failures: u64, examples: &[String]) -> String {
         times => format!("  BROKEN  {says} ({})\n", count_with_noun(times, "violation", "violations")),
     };
     text.extend(
-        examples.iter().take(MAX_EXAMPLES_PER_RULE).map(|example| format!("            {example}\n")),
+        examples
+            .iter()
+            .take(MAX_EXAMPLES_PER_RULE)
+            .map(|example| format!("            {}\n", escape_line(example))),
     );
     text
 }
@@ -272,7 +278,7 @@ fn comparison_line(says: &str, differences: &[String]) -> String {
 }
 
 fn join_names(names: &BTreeSet<String>) -> String {
-    Vec::from_iter(names.iter().map(String::as_str)).join(", ")
+    Vec::from_iter(names.iter().map(isolate)).join(", ")
 }
 
 fn evidence_text(found: &CheckFindings) -> String {
@@ -307,7 +313,8 @@ fn evidence_text(found: &CheckFindings) -> String {
             text += &comparison_line(&says, &[]);
             text.extend(published.differences.iter().map(|absence| {
                 format!(
-                    "  MISSING {absence}: check the key, and that `usher audit watch` reaches the witness\n"
+                    "  MISSING {}: check the key, and that `usher audit watch` reaches the witness\n",
+                    escape_line(absence)
                 )
             }));
         } else {

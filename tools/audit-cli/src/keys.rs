@@ -9,6 +9,7 @@ use usher_backup::logs;
 use usher_config::Config;
 use usher_events::event::{KeyAction, KeyChange, KeyPurpose, KeysChanged};
 use usher_text::terminal;
+use usher_text::user_text::{escape_line, isolate};
 
 use super::{AuditError, LogOptions, reading};
 
@@ -27,7 +28,12 @@ pub(super) async fn run(config: &Config, Options { source, json }: Options) -> R
             return Ok(ExitCode::SUCCESS);
         }
         let mut text = "an extract has no key changes, only the public receipt keys\n".to_owned();
-        text.extend(extract.header.receipt_keys().map(|key| format!("  `{}`: {}\n", key.id, key.x)));
+        text.extend(
+            extract
+                .header
+                .receipt_keys()
+                .map(|key| format!("  `{}`: {}\n", isolate(&key.id), isolate(&key.x))),
+        );
         return Ok(terminal::print(&text));
     }
 
@@ -68,6 +74,8 @@ fn format_change(KeyChange { at, by, action }: &KeyChange) -> String {
         }
         KeyAction::Destroyed { opening } => format!("destroyed the subject key of `{opening}`"),
         KeyAction::Removed { id, .. } => format!("removed the signing key `{id}`"),
+        KeyAction::SalesPaused { .. } => "paused sales".to_owned(),
+        KeyAction::SalesResumed { .. } => "resumed sales".to_owned(),
     };
-    format!("{}  {by} {what}\n", at.to_rfc3339())
+    format!("{}  {} {}\n", at.to_rfc3339(), isolate(by), escape_line(what))
 }

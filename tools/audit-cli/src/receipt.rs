@@ -15,6 +15,7 @@ use usher_http::key_ring::{self, PublicKey};
 use usher_http::receipt::ReceiptKeys;
 use usher_runtime::key_rings;
 use usher_text::terminal;
+use usher_text::user_text::escape_line;
 
 use super::{AuditError, EXIT_VIOLATION, LogOptions, evidence, reading};
 
@@ -82,7 +83,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     let mut text =
         if differences.is_empty() { "The log kept its promise\n" } else { "THE LOG WAS CHANGED\n" }
             .to_owned();
-    text.extend(differences.iter().map(|difference| format!("  BROKEN  {difference}\n")));
+    text.extend(differences.iter().map(|difference| format!("  BROKEN  {}\n", escape_line(difference))));
     let matching = format_count(receipts - differences.len());
     let all = count_with_noun(receipts, "receipt", "receipts");
     text += &format!("  the log matches {matching} of {all} in number, state and all earlier records\n");

@@ -11,6 +11,7 @@ use usher_audit::validation::RecordClass;
 use usher_config::Config;
 use usher_events::time::Timestamp;
 use usher_text::terminal;
+use usher_text::user_text::escape_line;
 
 use super::{AuditError, EXIT_VIOLATION, Lang, OpeningOptions, evidence, reading};
 
@@ -29,9 +30,9 @@ pub struct Options {
     /// Report language.
     #[arg(long, value_enum, default_value = "en")]
     lang: Lang,
-    /// Leave out free text typed by staff, such as reasons and messages, which can contain names.
+    /// Include free text typed by staff, such as reasons and messages, which can contain names.
     #[arg(long)]
-    omit_reasons: bool,
+    include_reasons: bool,
     /// Count unpaid bookings as never collected if their showing ended by this time, e.g. `2026-12-16T02:00:00+09:00`.
     /// Default: now, or the time of the last record with `--as-of` or an extract.
     #[arg(long, value_name = "TIME", value_parser = parse_time)]
@@ -64,7 +65,8 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     let receipts = compared.receipts.iter().filter(|_| !is_changed).flat_map(|it| &it.differences);
     if let Some(difference) = checkpoints.chain(receipts).next() {
         terminal::note(&format!(
-            "no report was written: {difference}. `usher audit check` lists all differences"
+            "no report was written: {}. `usher audit check` lists all differences",
+            escape_line(difference)
         ));
         return Ok(EXIT_VIOLATION.into());
     }
@@ -76,7 +78,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
         language: options.lang.into(),
         version: env!("CARGO_PKG_VERSION"),
     };
-    let figures = report.figures(ReportOptions { omit_reasons: options.omit_reasons, now });
+    let figures = report.figures(ReportOptions { include_reasons: options.include_reasons, now });
     super::write_json(&figures, options.json.as_deref())?;
     if let Some(file) = &options.html {
         super::write_file(file, &report.render(&figures))?;

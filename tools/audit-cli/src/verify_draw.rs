@@ -9,6 +9,7 @@ use serde::de::DeserializeOwned;
 use usher_audit::draw::{self, CheckResult, Draw, Proof, PublishedDraw};
 use usher_outbound::fetch::{FetchError, Fetcher};
 use usher_text::bounded_file::read_bounded;
+use usher_text::user_text::escape_line;
 use usher_text::{terminal, text_file};
 
 /// Maximum size of a fetched document: enough for the largest lobby, at 32 bytes a ticket.
@@ -180,7 +181,7 @@ fn print_results(draw: &Draw, checks: &[CheckResult]) -> ExitCode {
     for CheckResult { what, fault } in checks {
         text += &match fault {
             None => format!("ok    {what}\n"),
-            Some(fault) => format!("FAIL  {what}: {fault}\n"),
+            Some(fault) => format!("FAIL  {what}: {}\n", escape_line(fault)),
         };
     }
     if !draw.has_beacon() {

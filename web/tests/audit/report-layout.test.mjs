@@ -68,7 +68,7 @@ async function countSheets(page) {
 for (const language of ["en", "ko"]) {
   test(`the first page in "${language}" fits a phone, and one sheet even with every kind and notice`, async () => {
     const file = join(tempDir(), "report.html");
-    const options = ["--opening", opening, "--lang", language, "--omit-reasons", "--html", file];
+    const options = ["--opening", opening, "--lang", language, "--html", file];
     const { code, stderr } = await runUsher(["audit", "report", "--log", service.dir, ...options]);
     assert.equal(code, 0, stderr);
     const context = await newContext(browser, PHONE);

@@ -203,7 +203,7 @@ evidence-witnessed = The first { $witnessed } were cosigned by { $names }. A rew
 notice-excluded = The organiser excluded records from this audit, so they were not checked. Ask why. Positions: { $positions }.
 notice-legacy = According to the log, usher 0.2 or older wrote { $n } of these records. They were checked against that release’s rules, which are fewer.
 notice-quiet = According to the log, usher 0.3 or older left slots free while visitors waited. This was allowed before usher 0.4, so it does not count as a violation. Admissions that stopped early: { $n }.
-notice-omitted = Reasons and messages typed by staff are omitted from this report, as are the details of any violation, because they can contain names.
+notice-omitted = Reasons and messages typed by staff are omitted from this report, also in the details of violations, because they can contain names.
 
 ## Totals of actions, by the kinds in src/history/actions.rs
 

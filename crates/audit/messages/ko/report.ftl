@@ -193,7 +193,7 @@ evidence-witnessed = 처음 { $witnessed }개에 공동 서명한 증인: { $nam
 notice-excluded = 주최 측이 일부 기록을 감사에서 제외하여 검사하지 못했습니다. 이유를 문의하세요. 위치: { $positions }.
 notice-legacy = 로그에 따르면 기록 { $n }개는 usher 0.2 이하 버전이 작성했습니다. 이 기록은 해당 버전의 더 적은 규칙으로만 검사했습니다.
 notice-quiet = 로그에 따르면 usher 0.3 이하 버전이 대기자가 있는데도 입장 정원을 채우지 않았습니다. usher 0.4 이전에는 허용된 동작이므로 위반으로 세지 않았습니다. 도중에 멈춘 입장 허용은 { $n }건입니다.
-notice-omitted = 직원이 입력한 사유와 안내문, 위반 사항의 세부 내용은 이름이 들어 있을 수 있어 이 보고서에서 생략했습니다.
+notice-omitted = 직원이 입력한 사유와 안내문은 이름이 들어 있을 수 있어 위반 사항의 세부 내용을 포함해 이 보고서에서 생략했습니다.
 
 ## Totals of actions, by the kinds in src/history/actions.rs
 

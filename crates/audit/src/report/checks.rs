@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use maud::{Markup, html};
 use usher_events::event::Event;
+use usher_text::user_text::isolate;
 
 use super::policy::{self, SettingChange};
 use super::{ReportPage, Unprovable, UnprovableKind, figures::RuleFinding};
@@ -39,8 +40,8 @@ impl ReportPage<'_> {
             html! {
                 th scope="row" { b.alarm { (format_count(violation.offset)) } }
                 td { (self.rule_text(violation.broken.rule())) }
-                @if self.figures.reasons_omitted { td { (t!(self, "omitted")) } }
-                @else { td lang="en" { (violation.broken) } }
+                @if self.figures.reasons_omitted && violation.broken.may_quote_staff() { td { (t!(self, "omitted")) } }
+                @else { td lang="en" { (isolate(&violation.broken)) } }
             }
         };
         let all = usize::try_from(referee.violation_count()).unwrap_or(usize::MAX);

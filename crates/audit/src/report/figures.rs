@@ -129,7 +129,7 @@ pub struct ReportFigures {
 
 impl ReportFigures {
     pub(super) fn from_report(report: &Report<'_>, options: ReportOptions) -> Self {
-        let reasons_omitted = options.omit_reasons;
+        let reasons_omitted = !options.include_reasons;
         let history = report.history;
         let validator = report.judge;
 
@@ -211,8 +211,7 @@ fn without_venue_waits(totals: AuditTotals, history: &History) -> AuditTotals {
 fn rule_finding(checker: &RuleChecker, rule: Rule, reasons_omitted: bool) -> RuleFinding {
     let broken = checker.violations_of_rule(rule);
     let violations = checker.violations().iter().filter(|violation| violation.broken.rule() == rule);
-    // A violation can quote any field of its record, including free text.
-    let example = |violation: &Violation| match reasons_omitted {
+    let example = |violation: &Violation| match reasons_omitted && violation.broken.may_quote_staff() {
         true => format!("offset {}, opening {}", violation.offset, violation.opening),
         false => violation.to_string(),
     };

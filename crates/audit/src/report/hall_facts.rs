@@ -5,6 +5,7 @@ use usher_events::ids::{PlanName, SeatId};
 use usher_halls::price_list;
 
 use super::{MAX_NAMED_ITEMS, ReportPage};
+use crate::formatting::join_names;
 use crate::history::HallFact;
 
 impl ReportPage<'_> {
@@ -30,7 +31,7 @@ impl ReportPage<'_> {
                 t!(self, id, name = place(&it.plan, &it.venue), day = day, list = price_list(&it.prices))
             }
             HallFact::Name(ShownName { venue, hall, name }) => {
-                let id = Vec::from_iter(venue.iter().chain(hall).map(String::as_str)).join(" · ");
+                let id = join_names(venue.iter().chain(hall), " · ");
                 t!(self, "act-renamed", id = id, name = name.as_str())
             }
         };
@@ -41,6 +42,6 @@ impl ReportPage<'_> {
         let (named, rest) = seats.split_at(seats.len().min(MAX_NAMED_ITEMS));
         let hall = self.history.halls.hall(plan);
         let labels = named.iter().filter_map(|seat| Some(&*hall?.labels()[hall?.find(seat)? as usize]));
-        self.with_remaining_count(Vec::from_iter(labels).join(" "), rest.len())
+        self.with_remaining_count(join_names(labels, " "), rest.len())
     }
 }

@@ -64,7 +64,7 @@ impl ReportPage<'_> {
                 @for _ in &evidence.witnesses { " --witness-key KEY" }
                 @if evidence.receipts > 0 { " --receipts FILE" }
                 @if self.figures.takings.at > last.0.at { " --at " (self.figures.takings.at) }
-                @if *reasons_omitted { " --omit-reasons" }
+                @if !*reasons_omitted { " --include-reasons" }
                 " --html audit.html"
             } }
             table.rows { tbody {

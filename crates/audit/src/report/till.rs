@@ -3,6 +3,7 @@
 use maud::{Markup, html};
 use usher_events::takings::PaymentPlace;
 use usher_events::till::TillLine;
+use usher_text::user_text::isolate;
 
 use super::ReportPage;
 use crate::history::{CurrencyTotals, add_totals, currency_totals};
@@ -68,7 +69,7 @@ impl ReportPage<'_> {
         }
         let row = |line: &TillLine| {
             html! {
-                th scope="row" { time { (line.day.to_string()) } @if let Some(venue) = self.history.halls.venue_name(line.venue.as_deref()) { " " (venue) } }
+                th scope="row" { time { (line.day.to_string()) } @if let Some(venue) = self.history.halls.venue_name(line.venue.as_deref()) { " " (isolate(venue)) } }
                 td.n { (self.format_amounts(&currency_totals(Some(&line.taken)))) }
                 td.n { (self.format_amounts(&currency_totals(Some(&line.paid_out)))) }
             }

@@ -6,6 +6,7 @@ use maud::{Markup, html};
 use serde::Serialize;
 use usher_events::demand::FanOutcome;
 use usher_events::time::{Timestamp, rfc3339};
+use usher_text::user_text::isolate;
 
 use super::ReportPage;
 use crate::formatting::format_count;
@@ -164,8 +165,8 @@ impl ReportPage<'_> {
     fn venue_heading(&self, figures: &VenueFigures) -> Markup {
         html! {
             th scope="row" {
-                @if let Some(name) = figures.venue_name.as_ref().or(figures.venue.as_ref()) { (name) } @else { i { (t!(self, "venues-not-stated")) } }
-                @if let Some(region) = &figures.region { " " small { (region) } }
+                @if let Some(name) = figures.venue_name.as_ref().or(figures.venue.as_ref()) { (isolate(name)) } @else { i { (t!(self, "venues-not-stated")) } }
+                @if let Some(region) = &figures.region { " " small { (isolate(region)) } }
             }
         }
     }

@@ -3,6 +3,7 @@
 //! The page must fit on one sheet, so every text from the log has a maximum length here.
 
 use maud::{Markup, html};
+use usher_text::user_text::isolate;
 
 use super::ReportPage;
 use super::print_size::print_size;
@@ -43,7 +44,7 @@ impl ReportPage<'_> {
         html! {
             header class=(print_size(&paragraphs, &self.summary_texts())) {
                 p {
-                    b { (t!(self, "report")) } " " span { (truncate_chars(self.history.title().to_owned(), MAX_TITLE_CHARS)) } " "
+                    b { (t!(self, "report")) } " " span { (isolate(truncate_chars(self.history.title().to_owned(), MAX_TITLE_CHARS))) } " "
                     small { (t!(self, "as-of", time = self.date_time(last), zone = self.clock.zone_name())) }
                 }
                 h1 {

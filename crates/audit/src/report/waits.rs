@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use maud::{Markup, html};
 use serde::Serialize;
 use usher_events::demand::VenueKey;
+use usher_text::user_text::isolate;
 
 use super::ReportPage;
 use crate::formatting::format_count;
@@ -111,7 +112,7 @@ impl ReportPage<'_> {
                         "\n" tr {
                             th scope="row" {
                                 @match self.history.halls.venue_name(figures.venue.as_deref()) {
-                                    Some(name) => { (name) }
+                                    Some(name) => { (isolate(name)) }
                                     None => { i { (t!(self, "venues-not-stated")) } }
                                 }
                             }

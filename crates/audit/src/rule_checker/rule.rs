@@ -229,6 +229,21 @@ pub enum ViolationKind {
 }
 
 impl ViolationKind {
+    /// Whether the details can contain text that staff typed: any field of the record, the reason that follows an actor's
+    /// name, or the box office's note in a payment reference.
+    pub(crate) fn may_quote_staff(&self) -> bool {
+        matches!(
+            self,
+            Self::Field { .. }
+                | Self::Actor { .. }
+                | Self::RemovedBy { .. }
+                | Self::SourceRuledBy { .. }
+                | Self::SettledTwice { .. }
+                | Self::NotBookable { .. }
+                | Self::RefusedPayment { .. }
+        )
+    }
+
     /// Returns the rule that was violated.
     pub fn rule(&self) -> Rule {
         match self {

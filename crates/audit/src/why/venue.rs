@@ -1,6 +1,7 @@
 //! Explains a visitor's wait for one venue: the choice, the seats that the venue had, and those that came back.
 
 use usher_events::event::TicketState;
+use usher_text::user_text::isolate;
 
 use super::{LocalizedExplainer, join_sentences};
 use crate::history::{EventTime, TicketTransition, TransitionCause, VenueSeats};
@@ -166,7 +167,7 @@ impl LocalizedExplainer<'_> {
 
     /// Falls back to the key for a venue that the opening does not have, which only a forged log can state.
     pub(super) fn venue_name(&self, key: &str) -> String {
-        self.history.halls.venue_name(self.history.venue_id(key)).unwrap_or(key).to_owned()
+        isolate(self.history.halls.venue_name(self.history.venue_id(key)).unwrap_or(key))
     }
 
     fn venue_list<'a>(&self, keys: impl ExactSizeIterator<Item = &'a String>) -> String {

@@ -43,7 +43,7 @@ fn renamed_sale() -> ScriptedSale {
     sale
 }
 
-fn report(sale: &ScriptedSale, omit_reasons: bool) -> String {
+fn report(sale: &ScriptedSale, include_reasons: bool) -> String {
     let report = Report {
         history: &valid_history(&sale.log),
         judge: &validate_log(&sale.log).unwrap(),
@@ -51,13 +51,13 @@ fn report(sale: &ScriptedSale, omit_reasons: bool) -> String {
         language: Language::English,
         version: "1",
     };
-    report.render(&report.figures(ReportOptions { omit_reasons, now: None }))
+    report.render(&report.figures(ReportOptions { include_reasons, now: None }))
 }
 
 #[test]
 fn the_report_lists_each_showing_of_a_batch_and_each_fact_under_the_new_names() {
     let sale = renamed_sale();
-    let page = report(&sale, false);
+    let page = report(&sale, true);
     for sentence in [
         "Changed the showing “Evening · Station”",
         "Added the showing “Late · Station”",
@@ -68,7 +68,7 @@ fn the_report_lists_each_showing_of_a_batch_and_each_fact_under_the_new_names() 
     ] {
         assert!(page.contains(sentence), "{sentence}");
     }
-    assert!(!report(&sale, true).contains("torn by Lee"));
+    assert!(!report(&sale, false).contains("torn by Lee"));
 }
 
 #[test]
@@ -79,7 +79,7 @@ fn the_report_lists_a_new_age_rating_but_not_a_new_price_basis_or_import_mark() 
             staff(),
             Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false },
         );
-        let page = report(&sale, false);
+        let page = report(&sale, true);
         let (_, actions) = page.split_once(r#"id="hand""#).unwrap();
         actions.split_once("</section>").unwrap().0.to_owned()
     };

@@ -27,6 +27,7 @@ mod steps;
 mod stories;
 mod takeovers;
 mod takings;
+mod user_text;
 mod venue_payments;
 mod venues;
 mod what_if;

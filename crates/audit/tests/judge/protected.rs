@@ -254,7 +254,7 @@ fn the_report_lists_removals_and_source_rules_and_counts_withheld_seats_as_for_s
         (valid_history(&log), validate_log(&log).unwrap(), TimeFormatter::new("Asia/Seoul").unwrap());
     let report =
         |language| Report { history: &history, judge: &validator, clock: &clock, language, version: "1" };
-    let figures = report(Language::English).figures(ReportOptions::default());
+    let figures = report(Language::English).figures(ReportOptions { include_reasons: true, now: None });
     assert_eq!(
         json!(figures.removals),
         json!([

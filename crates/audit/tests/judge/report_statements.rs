@@ -34,8 +34,10 @@ pub(crate) fn with_report<T>(
     })
 }
 
+pub(crate) const WITH_REASONS: ReportOptions = ReportOptions { include_reasons: true, now: None };
+
 pub(crate) fn html(report: Report<'_>) -> String {
-    report.render(&report.figures(ReportOptions::default()))
+    report.render(&report.figures(WITH_REASONS))
 }
 
 /// Renders the report in English and in Korean.
@@ -158,27 +160,43 @@ fn the_timeline_merges_staff_actions_at_the_same_moment_into_one_mark() {
 }
 
 #[test]
-fn omitting_reasons_removes_all_free_text_even_from_violations() {
+fn typed_text_is_in_a_report_only_on_request_even_in_violations() {
     let log = sale_with_favouritism().log;
     let mut forged = log.clone();
     let removal = forged.iter_mut().find(|it| it.record.event().unwrap().kind() == "TicketsRemoved").unwrap();
     removal.record.headers.actor = shop().with_reason(STAFF_FREE_TEXT).header();
     rechain(&mut forged);
     with_report(&log, &validate_log(&forged).unwrap(), Language::English, |report| {
-        let figures = report.figures(ReportOptions::default());
+        let figures = report.figures(WITH_REASONS);
         assert!(!figures.held);
+        assert_contains_all(&html(report), &[" --include-reasons"]);
         assert!(
             html(report).contains(STAFF_FREE_TEXT) && json!(figures).to_string().contains(STAFF_FREE_TEXT)
         );
 
-        let figures = report.figures(ReportOptions { omit_reasons: true, now: None });
+        let figures = report.figures(ReportOptions::default());
         let (page, figures) = (report.render(&figures), json!(figures));
         assert!(
             !page.contains(STAFF_FREE_TEXT) && !figures.to_string().contains(STAFF_FREE_TEXT),
             "{page}\n{figures}"
         );
         assert_eq!(figures["reasons_omitted"], true);
-        assert_contains_all(&page, &["typed by staff are omitted", " --omit-reasons"]);
+        assert_contains_all(&page, &["typed by staff are omitted"]);
+        assert!(!page.contains("--include-reasons"));
+    });
+}
+
+#[test]
+fn a_violation_that_quotes_no_typed_text_has_its_details_by_default() {
+    let log = sale_with_favouritism().log;
+    let mut forged = log.clone();
+    tamper_event(&mut forged, "TicketsRemoved", 0, |event| event["reason"] = json!(""));
+
+    with_report(&log, &validate_log(&forged).unwrap(), Language::English, |report| {
+        let figures = report.figures(ReportOptions::default());
+        for shown in [report.render(&figures), json!(figures).to_string()] {
+            assert!(shown.contains("tickets were removed without a reason"), "{shown}");
+        }
     });
 }
 

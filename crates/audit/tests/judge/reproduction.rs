@@ -33,7 +33,7 @@ fn later_report(log: &[StoredRecord], mut validator: LogValidator) -> String {
         language: Language::English,
         version: "1",
     };
-    let options = ReportOptions { now: Some(OPENS_AT.plus_s(3_600)), omit_reasons: false };
+    let options = ReportOptions { now: Some(OPENS_AT.plus_s(3_600)), include_reasons: true };
     report.render(&report.figures(options))
 }
 

@@ -19,7 +19,7 @@ const DAY_S: u32 = 86_400;
 fn report_at(sale: &ScriptedSale, now_s: u32) -> (Value, [String; 2]) {
     let (history, judge) = (&valid_history(&sale.log), &validate_log(&sale.log).unwrap());
     let clock = &TimeFormatter::new("Asia/Seoul").unwrap();
-    let options = ReportOptions { now: Some(OPENS_AT.plus_s(now_s)), omit_reasons: false };
+    let options = ReportOptions { now: Some(OPENS_AT.plus_s(now_s)), include_reasons: false };
     let reports = [Language::English, Language::Korean].map(|language| Report {
         history,
         judge,
