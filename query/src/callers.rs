@@ -193,7 +193,12 @@ struct TicketPath {
 }
 
 /// Authorises the owner of the queue ticket in the path, the merchant, or staff who may read all of its opening.
-pub(crate) struct TicketReader(Option<OpeningStaff>);
+pub(crate) enum TicketReader {
+    Visitor,
+    /// The merchant, or a sales channel.
+    Seller,
+    Staff(OpeningStaff),
+}
 
 impl FromRequestParts<QueryState> for TicketReader {
     type Rejection = Problem;
@@ -203,16 +208,22 @@ impl FromRequestParts<QueryState> for TicketReader {
         let caller = caller(parts, state)?;
 
         if caller.staff().is_ok() {
-            return Ok(Self(Some(OpeningStaff::from_request_parts(parts, state).await?)));
+            return Ok(Self::Staff(OpeningStaff::from_request_parts(parts, state).await?));
         }
-        caller.authorize_ticket_read(&opening, &ticket).map(|()| Self(None))
+        caller.authorize_ticket_read(&opening, &ticket)?;
+        Ok(if matches!(caller, Caller::Visitor(_)) { Self::Visitor } else { Self::Seller })
     }
 }
 
 impl TicketReader {
+    /// Whether the caller may read why staff removed the queue ticket. The merchant may not.
+    pub(crate) fn may_read_reasons(&self) -> bool {
+        !matches!(self, Self::Seller)
+    }
+
     /// See [`OpeningStaff::check_again`].
     pub(crate) async fn check_again(&self, state: &QueryState) -> Result<(), Problem> {
-        let Some(staff) = &self.0 else { return Ok(()) };
+        let Self::Staff(staff) = self else { return Ok(()) };
         staff.check_again(state).await
     }
 }

@@ -3,6 +3,7 @@
 pub(crate) mod holds;
 pub(crate) mod only;
 
+use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
 use axum::extract::State;
@@ -28,6 +29,9 @@ use crate::state::{DocumentKey, QueryState, view_unavailable};
 use crate::status::halls::count_booking_view_read;
 use crate::views::after::{AfterParam, RequiredViews};
 use crate::views::cache::{Cached, Freshness};
+
+/// The label of a blocked seat that says nothing more. The seat map does not show it.
+const NEUTRAL_LABEL: &str = "not for sale";
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(seats)).routes(routes!(get_plan))
@@ -347,6 +351,32 @@ struct PlanDocument<'a> {
     as_of: AsOf,
 }
 
+impl QueryState {
+    /// Replaces each label of a blocked seat that staff have typed as the reason for a block, because that can name a guest.
+    async fn hide_typed_reasons(&self, plan: &mut Plan) -> Result<(), Problem> {
+        let labels = plan.details.blocked.values().map(String::as_str);
+        let labels = BTreeSet::from_iter(labels.filter(|label| *label != NEUTRAL_LABEL));
+        if labels.is_empty() {
+            return Ok(());
+        }
+
+        // A partition that is being rebuilt may lack a reason, but must not stop the sales of the others.
+        let views = RequiredViews::Booking.projections();
+        let is_complete = (0..self.config.partitions)
+            .all(|partition| self.rebuild_tracker.ensure_not_rebuilding(partition, views).is_ok());
+        let hidden = if is_complete {
+            self.hall_histories.typed_reasons(&labels).await.map_err(view_unavailable)?
+        } else {
+            labels.into_iter().map(str::to_owned).collect()
+        };
+
+        for label in plan.details.blocked.values_mut().filter(|label| hidden.contains(label.as_str())) {
+            NEUTRAL_LABEL.clone_into(label);
+        }
+        Ok(())
+    }
+}
+
 fn render_plan(name: &PlanName, plan: &Plan, as_of: AsOf) -> Result<PreparedResponse, Problem> {
     let Plan { seating, details } = plan;
     let front = plan.front();
@@ -358,6 +388,9 @@ fn render_plan(name: &PlanName, plan: &Plan, as_of: AsOf) -> Result<PreparedResp
 }
 
 /// Get a hall's seating plan, seat kinds and prices. Plans are immutable.
+///
+/// A label in `details.blocked` reads `not for sale` if staff have typed the same text as the reason for a block, in any
+/// opening. Staff read the exact text in `GET .../halls`.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/plans/{plan}", operation_id = "plan", tag = "seats",
     params(
@@ -379,7 +412,14 @@ async fn get_plan(
     let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
     let read = |_| async {
         count_booking_view_read("plan");
-        let found = async { state.bookings.plan(&opening, partition, &plan).await.map_err(view_unavailable) };
+        let found = async {
+            let mut found =
+                state.bookings.plan(&opening, partition, &plan).await.map_err(view_unavailable)?;
+            if let Some(plan) = &mut found.value {
+                state.hide_typed_reasons(plan).await?;
+            }
+            Ok::<_, Problem>(found)
+        };
         let found = state.booking_view_breaker.guard(found).await?;
         let as_of = AsOf::one(partition, found.position);
         let ready = found.value.map(|body| render_plan(&plan, &body, as_of));

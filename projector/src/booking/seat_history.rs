@@ -1,5 +1,8 @@
 //! A seat's history of state changes and who caused them.
 
+use std::collections::BTreeSet;
+
+use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use usher_events::event::{Event, ExchangeLink};
 use usher_events::ids::{BookingId, SeatId, ShowingId, Ticket};
@@ -9,7 +12,7 @@ use usher_events::time::Timestamp;
 use usher_events::venues::showings_in;
 use usher_halls::legacy::SeatStatement;
 
-use crate::store::PositionedEvent;
+use crate::store::{PositionedEvent, ViewError};
 
 /// The maximum number of history entries returned for a seat; the newest are returned.
 pub(crate) const MAX_SEAT_HISTORY_ENTRIES: usize = 100;
@@ -29,6 +32,37 @@ pub(super) fn ends_inference(located: &PositionedEvent) -> bool {
         && (matches!(event, Event::OpeningScheduled(_))
             || !showings_in(event).is_empty()
             || located.operator.is_some() && is_block_or_release())
+}
+
+/// Tells the reasons that staff typed from the labels of plan files. A plan can have both, because staff's tools copy a
+/// hall's blocks into its next plan, also in another opening.
+#[async_trait]
+pub trait BlockReasonReader: Send + Sync + 'static {
+    /// Returns those of `texts` that staff have given as the reason for blocking a seat, in any opening.
+    async fn typed_reasons(&self, texts: &BTreeSet<&str>) -> Result<BTreeSet<String>, ViewError>;
+}
+
+/// Returns the reasons for which staff blocked seats, or took them out of service, in an event.
+pub(super) fn typed_reasons_in(located: &PositionedEvent) -> Vec<&str> {
+    if located.operator.is_none() {
+        return Vec::new();
+    }
+    // The ledger has no entry for a block of seats that were all off sale already.
+    let of_seats = if let Event::SeatsBlocked(event) = &*located.event {
+        Some(event.reason.as_str())
+    } else {
+        located.ledger().iter().find_map(|entry| block_reason(entry.cause))
+    };
+    let out_of_service = located.event.hall_facts().into_iter().flat_map(|facts| &facts.out_of_service);
+
+    out_of_service.map(|fact| fact.reason.as_str()).chain(of_seats).collect()
+}
+
+fn block_reason(cause: Cause<'_>) -> Option<&str> {
+    match cause {
+        Cause::Blocked(reason) | Cause::MovedFrom { blocked: Some(reason) } => Some(reason),
+        _ => None,
+    }
 }
 
 /// One state change in the history of one or more seats.
@@ -72,10 +106,7 @@ impl SeatHistoryEntry {
 
     /// Builds a history entry from one `entry` of `event`; `None` if that changes no seat's state.
     pub(super) fn from_entry(entry: &Entry<'_>, event: &Event) -> Option<Self> {
-        let reason = match entry.cause {
-            Cause::Blocked(reason) | Cause::MovedFrom { blocked: Some(reason) } => Some(reason),
-            _ => entry.actor.and_then(|actor| actor.reason),
-        };
+        let reason = block_reason(entry.cause).or_else(|| entry.actor?.reason);
         Some(Self {
             state: entry.state()?,
             at: event.at(),

@@ -25,7 +25,8 @@ pub struct StaffAction {
     pub by: String,
     /// The event's type.
     pub what: String,
-    /// A human-readable summary, e.g. the new capacity; may be empty.
+    /// A human-readable summary, e.g. the new capacity; may be empty. Postgres finds the reason for a block in it by the
+    /// parentheses around that.
     pub detail: String,
 }
 

@@ -88,7 +88,7 @@ struct HistoryEntryDocument {
     /// The door at which the guests checked in.
     #[serde(skip_serializing_if = "Option::is_none")]
     door: Option<String>,
-    /// Why an operator removed the ticket.
+    /// Why an operator removed the ticket. Only the visitor and staff get it.
     #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<String>,
     /// What the visitor began to wait for.
@@ -181,6 +181,9 @@ async fn get_history(
     }
 
     reader.check_again(&state).await?;
+    if !reader.may_read_reasons() {
+        entries.values_mut().for_each(|entry| entry.details.reason = None);
+    }
 
     let drawn_number = view.number.filter(|number| drawn.is_some_and(|drawn| *number <= drawn));
     private_json(&HistoryDocument {

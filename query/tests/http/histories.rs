@@ -109,3 +109,22 @@ async fn history_is_readable_only_by_its_visitor_and_staff() {
     }
     world.send(&get(history_path(BEN)).bearer(OPERATOR_KEY)).await.expect_problem(404, "not-found");
 }
+
+#[tokio::test]
+async fn a_removals_reason_is_for_the_removed_visitor_and_staff_but_not_the_merchant() {
+    let (secret, ann) = visitor_secret_and_ticket('a');
+    let visits = vec![EndedVisit { ticket: ann, state: TicketState::Left, released: Vec::new() }];
+    let removal = TicketsRemoved { at: at(70), visits, source: None, reason: "a script".to_owned() };
+    let world = TestApp::with_events(open_queue_with([joined(ann, Some(1)), removal.into()])).await;
+
+    for (key, reason) in
+        [(secret.as_str(), json!("a script")), (OPERATOR_KEY, json!("a script")), (MERCHANT_KEY, Value::Null)]
+    {
+        let history = world.send(&get(history_path(ann)).bearer(key)).await.expect_status(200);
+        let last = history["events"].as_array().unwrap().last().unwrap();
+        assert_eq!((&last["event"], &last["reason"]), (&json!("TicketsRemoved"), &reason), "{key}");
+    }
+
+    let ticket = world.send(&get(format!("{PREMIERE_PATH}/tickets/{ann}"))).await.expect_status(200);
+    assert!(!ticket.to_string().contains("a script"), "{ticket}");
+}

@@ -1,7 +1,7 @@
 //! A showing's seat map, its changes, and seating plans.
 
 use serde_json::{Value, json};
-use usher_events::event::{HallChanged, ShowingAdded};
+use usher_events::event::{HallChanged, SeatsBlocked, ShowingAdded};
 use usher_events::ids::ShowingId;
 use usher_events::plan::Showing;
 use usher_testing::until;
@@ -133,6 +133,32 @@ async fn plan_is_returned_as_it_was_added() {
         "a plan with only rows must have no front and no drawn stage"
     );
     world.send(&get(format!("{PREMIERE_PATH}/plans/hall-2"))).await.expect_problem(404, "not-found");
+}
+
+#[tokio::test]
+async fn a_typed_reason_that_was_copied_into_the_next_weeks_plan_is_only_for_staff() {
+    let reason = "kept for Guest Example, 010-0000-0000";
+    let block = SeatsBlocked {
+        at: at(1),
+        showing: evening(),
+        seats: seats(&["A2"]),
+        reason: reason.to_owned(),
+        until: None,
+        kept: Vec::new(),
+    };
+    let mut next_week = opening_scheduled();
+    for plan in next_week.plans.values_mut() {
+        plan.details.blocked.insert(block.seats[0].clone(), reason.to_owned());
+    }
+
+    let world = TestApp::new();
+    world.apply_operator_events("kim", "last-week", &[opening_scheduled().into(), block.into()]).await;
+    world.apply_events("premiere", [next_week.into()]).await;
+
+    let plan = world.send(&get(format!("{PREMIERE_PATH}/plans/hall-1"))).await.expect_status(200);
+    assert_eq!(plan["details"]["blocked"], json!({"A2": "not for sale", "B4": "pillar"}));
+    assert_eq!(get_as_operator(&world, "showings/evening/seats/A2").await["reason"], reason);
+    assert_eq!(get_as_operator(&world, "halls").await["halls"][0]["blocks"][0]["reason"], reason);
 }
 
 #[tokio::test]

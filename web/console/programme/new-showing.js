@@ -117,11 +117,12 @@ function blockingRequests({ isNew, stated }, showing, blocks, stage) {
   const facts = outOfServiceFacts(showing, blocks);
   const outOfService = { stage: stage - 1, method: "PATCH", path: "/halls", body: { places, out_of_service: facts } };
 
+  // The server hides a plan's label from fans once staff have given exactly that text as a reason.
   const inShowing = (isNew ? [] : inScope(blocks, "layout")).map(({ seats, reason }) => ({
     stage: stage + 1,
     method: "PATCH",
     path: `/showings/${showing.showing}/seats`,
-    body: { block: seats.map(({ seat }) => seat), reason },
+    body: { block: seats.map(({ seat }) => seat), reason: messages.blockedInOtherPlan(reason) },
   }));
   return facts.length > 0 ? [outOfService, ...inShowing] : inShowing;
 }

@@ -14,7 +14,7 @@ import { formatDateTime } from "../localization/localization.js";
 import { showingLabel } from "./showing-label.js";
 import { extendSale, extensionButton } from "../schedule/sale-end.js";
 import { blockText } from "../schedule/stated-halls.js";
-import { addPlan, blocksInNewPlan } from "./replacement-plans.js";
+import { addPlan, blocksInNewPlan, exactPlan } from "./replacement-plans.js";
 import { messages } from "./messages/showings.messages.js";
 import { messages as planMessages } from "../plans/messages/plans.messages.js";
 import { messages as scheduleMessages } from "../schedule/messages/schedule.messages.js";
@@ -137,8 +137,7 @@ function planReplacement(shell) {
       bookingsKeptText(impact),
     ],
     async patch(impact) {
-      const old = await shell.read(`/plans/${impact.showing.plan}`);
-      const plan = await files.read(old);
+      const plan = await files.read(await exactPlan(shell, impact.showing));
       const [before, after] = [await shell.hall(impact.showing.plan), hallOf(plan)];
       const [oldCount, newCount] = [before, after].map(({ seats }) => units.seats(seats.length));
       const { matched, unmatched } = await blocksInNewPlan(shell, impact.showing, plan);

@@ -24,6 +24,14 @@ import { uuid } from "../../shared/digest.js";
 /** @param {Shell} shell @param {Showing} showing */
 const blocksOfHall = async (shell, showing) => hallFinder(await statedHalls(shell.selected))(showing)?.blocks ?? [];
 
+/** Reads a showing's plan with the exact labels of its blocked seats, which the public document may hide.
+ * @param {Shell} shell @param {Showing} showing */
+export async function exactPlan(shell, showing) {
+  const { seating, details } = await shell.read(`/plans/${showing.plan}`);
+  const inPlan = (await blocksOfHall(shell, showing)).filter(({ scope }) => scope !== "lasting");
+  return { seating, details: { ...details, blocked: { ...details.blocked, ...blockedSeats(inPlan) } } };
+}
+
 /** The seats that staff have blocked in this showing only. @param {Shell} shell @param {Showing} showing
  * @param {Block[]} ofHall */
 async function ownBlocks(shell, showing, ofHall) {

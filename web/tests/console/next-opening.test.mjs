@@ -362,7 +362,8 @@ test("a showing that gets another plan keeps its own block, and its hall's broke
   await confirmDialog(page);
 
   const { plan } = await pollOpening(service, opening, "/showings/day-10", (showing) => showing.plan !== "hall");
-  assert.deepEqual((await pollOpening(service, opening, `/plans/${plan}`)).details.blocked, { G6: "a camera" });
+  assert.deepEqual((await pollOpening(service, opening, `/plans/${plan}`)).details.blocked, { G6: "not for sale" });
+  await pollOpening(service, opening, "/showings/day-10/seats/G6", ({ reason }) => reason === "a camera");
   await pollOpening(service, opening, "/showings/day-10/seats/G8", ({ reason }) => reason === "broken");
   await closeContexts(context);
 });

@@ -175,7 +175,7 @@ test("a hall that no matching opening has, or that two have, is named and stays 
 test(`a draft with the halls of ${CHAIN_SIZE} venues is published`, async () => {
   const venues = Array.from({ length: CHAIN_SIZE }, (_, at) => `Cinema ${at + 1}`);
   for (const [at, venue] of venues.entries())
-    await publishWeek(`c${at + 1}-w12`, venue, { rowCount: 16, blocked: { [`A${(at % 20) + 1}`]: "broken" } });
+    await publishWeek(`c${at + 1}-w12`, venue, { rowCount: 16, blocked: { [`A${(at % 20) + 1}`]: "pillar" } });
   await pollOpening(service, `c${CHAIN_SIZE}-w12`, "/halls");
   const { context, page } = await startConcert("national-live", venues);
 
@@ -185,6 +185,6 @@ test(`a draft with the halls of ${CHAIN_SIZE} venues is published`, async () => 
   await publishDraft(page);
 
   await pollOpening(service, "national-live", "/showings", ({ showings }) => showings.length === CHAIN_SIZE);
-  assert.deepEqual((await concertAt("national-live", "Cinema 190")).details.blocked, { A10: "broken" });
+  assert.deepEqual((await concertAt("national-live", "Cinema 190")).details.blocked, { A10: "pillar" });
   await closeContexts(context);
 });

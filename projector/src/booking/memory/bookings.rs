@@ -22,7 +22,7 @@ use usher_spill::{Extent, SpillError, SpillFile, SpillHandle};
 
 use super::super::counts::SeatStateCounts;
 use super::super::hall::Hall;
-use super::super::seat_history::ends_inference;
+use super::super::seat_history::{BlockReasonReader, ends_inference, typed_reasons_in};
 use super::super::{
     BookingEdit, BookingView, Change, HoldView, MAX_STAFF_ACTIONS, Refund, SeatCounts, SeatHistoryEntry,
     SettlementView, StaffAction,
@@ -33,7 +33,7 @@ use super::seats::ShowingSeats;
 use super::shared_plans::{PlanCache, SharedPlan};
 use crate::memory_store::cow_map::CowMap;
 use crate::memory_store::{MemoryView, OpeningView};
-use crate::store::{Batch, PositionedEvent, StoreError};
+use crate::store::{Batch, PositionedEvent, StoreError, ViewError};
 
 /// An opening's showings, seat counts and till, which stay in memory when its bookings are evicted.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -45,6 +45,8 @@ pub struct BookingSummary {
     pub(super) waiting_fans: WaitingFans,
     /// Every name that a venue or a hall was given, oldest first.
     pub(super) shown_names: Vec<(Offset, Timestamp, ShownName)>,
+    /// The reasons that staff gave for blocking seats.
+    typed_reasons: Arc<BTreeSet<String>>,
     /// The content hash of each of the opening's plans, by name.
     plans: BTreeMap<PlanName, Hash>,
     /// Each showing's index in `showings`. Built on first use.
@@ -148,6 +150,17 @@ impl OpeningView for Bookings {
 
     fn register_shared(houses: &PlanCache, places: Vec<(Hash, Extent)>, spill_file: &SpillFile) {
         places.into_iter().for_each(|(key, place)| houses.set_spill_handle(key, spill_file.at(place)));
+    }
+}
+
+#[async_trait]
+impl BlockReasonReader for MemoryView<Bookings> {
+    async fn typed_reasons(&self, texts: &BTreeSet<&str>) -> Result<BTreeSet<String>, ViewError> {
+        let mut typed = BTreeSet::new();
+        self.for_each_summary(None, |_, summary| {
+            typed.extend(summary.typed_reasons.iter().filter(|it| texts.contains(it.as_str())).cloned());
+        })?;
+        Ok(typed)
     }
 }
 
@@ -384,6 +397,9 @@ impl Bookings {
         let PositionedEvent { offset, event, before, .. } = located;
         if let Some(facts) = event.hall_facts() {
             self.hall_facts.insert(*offset, (event.at(), facts.clone()));
+        }
+        for reason in typed_reasons_in(located) {
+            Arc::make_mut(&mut self.brief.typed_reasons).insert(reason.to_owned());
         }
         if self.upgrade.is_some() {
             return;

@@ -1,6 +1,6 @@
 //! Writes and reads what staff stated about an opening's halls, and what they did under releases before 0.10.0.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use async_trait::async_trait;
 use sqlx::postgres::PgRow;
@@ -13,12 +13,12 @@ use usher_halls::HallHistory;
 use usher_halls::legacy::{HallStep, LegacyHistory, LegacyShowing};
 use usher_log::Partition;
 
-use super::super::seat_history::{RELEASE_EVENTS, ends_inference};
+use super::super::seat_history::{BlockReasonReader, RELEASE_EVENTS, ends_inference};
 use super::super::{HallHistoryReader, SeatHistoryEntry};
 use super::PostgresBookings;
 use super::read::{json_or_default, plan_from_row};
 use super::write::{column_values, json_column};
-use crate::checkpoints::to_bigint;
+use crate::checkpoints::{to_bigint, view_error};
 use crate::store::{AsOf, PositionedEvent, ViewError};
 use crate::tables::TableWriteError;
 use crate::view_queries::{decode_id, decode_rows, fetch_rows, with_checkpoint};
@@ -230,5 +230,30 @@ impl HallHistoryReader for PostgresBookings {
                 },
             })
         })
+    }
+}
+
+#[async_trait]
+impl BlockReasonReader for PostgresBookings {
+    async fn typed_reasons(&self, texts: &BTreeSet<&str>) -> Result<BTreeSet<String>, ViewError> {
+        // Every release has stored the reasons in the staff's actions, whereas a seat's history is deleted when its
+        // showing gets another plan. The conditions are those of migration 0068's indexes. `MATERIALIZED` keeps the planner
+        // from scanning a table in the hope of an early match.
+        let query = sqlx::query_scalar::<_, String>(
+            r"SELECT wanted FROM UNNEST($1::text[]) AS texts (wanted) WHERE EXISTS (
+                 WITH actions AS MATERIALIZED (
+                     SELECT detail FROM operated WHERE what IN ('SeatsBlocked', 'BookingCancelled', 'BookingMoved')
+                       AND regexp_split_to_array(regexp_replace(detail, '([^()]{40})[^()]+', '\1', 'g'), '[()]')
+                        @> array_remove(regexp_split_to_array(regexp_replace(wanted, '([^()]{40})[^()]+', '\1', 'g'), '[()]'), '')
+                 ), statements AS MATERIALIZED (
+                     SELECT FROM hall_facts
+                     WHERE facts -> 'out_of_service' @> jsonb_build_array(jsonb_build_object('reason', wanted))
+                 )
+                 SELECT FROM statements UNION ALL SELECT FROM actions WHERE strpos(detail, ' (' || wanted || ')') > 0
+             )",
+        );
+
+        let query = query.bind(Vec::from_iter(texts.iter().copied()));
+        Ok(BTreeSet::from_iter(query.fetch_all(&self.checkpoints.pool).await.map_err(view_error)?))
     }
 }

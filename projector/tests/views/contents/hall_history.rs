@@ -1,12 +1,16 @@
 //! What the booking view knows about halls, in memory and in Postgres.
 
+use std::collections::BTreeSet;
+
 use serde_json::{from_value, json};
+use usher_events::event::Event;
+use usher_events::ids::Ticket;
 use usher_events::venues::showings_in;
 use usher_halls::HallHistory;
 use usher_opening::{Command, ShowingPatch};
-use usher_projector::booking::HallHistoryReader;
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::booking::postgres::PostgresBookings;
+use usher_projector::booking::{BlockReasonReader, HallHistoryReader};
 use usher_projector::store::Store;
 use usher_testing::simulated_sale::{ScriptedSale, evening_showing, opening, seats, staff};
 
@@ -149,5 +153,49 @@ async fn the_migration_fills_in_the_steps_of_earlier_openings() {
         migrated.unwrap().value.legacy.steps,
         history_after(&sale, MemoryBookings::new(1), 1).await.legacy.steps
     );
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn every_store_knows_each_reason_that_staff_typed_for_a_block_also_after_a_change_of_plan() {
+    // Varied syllables, so that Postgres cannot compress them into an index key.
+    let longest =
+        String::from_iter((0..1_000).filter_map(|nth| char::from_u32(0xac00 + nth * 7_919 % 11_000)));
+    let typed = ["for (Kim) 100%\n\"VIP\"", "spilled drink", "torn", "out of order", &longest];
+    let block = |names, reason: &str| Command::BlockSeats {
+        showing: evening_showing(),
+        seats: seats(names),
+        reason: reason.into(),
+    };
+
+    let mut sale = ScriptedSale::new(json!({}));
+    sale.submit(staff().with_reason("a call"), block("A1", typed[0]));
+    let hold = sale.hold(Ticket::HOUSE, "A2");
+    let booking = sale.pay(hold, "cash");
+    let moved =
+        Command::Move { booking, seats: seats("A3"), block: Some(typed[1].into()), block_seats: vec![] };
+    sale.submit(staff(), moved);
+    sale.submit(staff(), Command::CancelAndBlock { booking, seat: None, reason: typed[2].into() });
+    let facts = json!({"out_of_service": [{"plan": "hall-1", "seats": ["A4"], "reason": typed[3]}]});
+    sale.submit(staff(), Command::StateHallFacts { facts: from_value(facts).unwrap() });
+    sale.submit(staff(), block("A5", typed[4]));
+
+    let scheduled = sale.log[1].record.event().unwrap();
+    let Event::OpeningScheduled(scheduled) = &*scheduled else { panic!("{scheduled:?}") };
+    let plan = Box::new(scheduled.plans.values().next().unwrap().clone());
+    sale.submit(staff(), Command::AddPlan { name: "other".parse().unwrap(), plan });
+    let patch = ShowingPatch { plan: Some("other".parse().unwrap()), ..ShowingPatch::default() };
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
+
+    let database = PostgresDatabase::new().await;
+    let memory = MemoryBookings::new(1);
+    let postgres = || PostgresBookings::new(database.pool.clone());
+    history_after(&sale, memory.clone(), 100).await;
+    history_after(&sale, postgres(), 100).await;
+
+    let labels = BTreeSet::from_iter(typed.into_iter().chain(["camera", "spilled", "a call", "", "()"]));
+    let expected = BTreeSet::from(typed.map(str::to_owned));
+    assert_eq!(memory.typed_reasons(&labels).await.unwrap(), expected);
+    assert_eq!(postgres().typed_reasons(&labels).await.unwrap(), expected);
     database.remove().await;
 }

@@ -67,4 +67,6 @@ export const en = {
   changesApplyTo: (opening) => `Imports and copies go into ${opening}.`,
   saleEnded: "Sale ended",
   isSharing: "It shares its hall with other showings.",
+  /** @param {string} label */
+  blockedInOtherPlan: (label) => `${label}, as in another opening's seating plan`,
 };

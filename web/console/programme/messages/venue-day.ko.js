@@ -58,4 +58,5 @@ export const ko = {
   changesApplyTo: (opening) => `가져오기와 복사는 ${opening}에 적용됩니다.`,
   saleEnded: "판매 종료",
   isSharing: "다른 회차와 상영관을 공유합니다.",
+  blockedInOtherPlan: (label) => `${label}, 다른 오픈의 좌석 배치도와 동일`,
 };
