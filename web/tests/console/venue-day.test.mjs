@@ -15,6 +15,7 @@ import {
   krw,
   newContext,
   openConsole,
+  pollOpening,
   scanAtDoor,
   startBrowserAndService,
   waitForText,
@@ -319,5 +320,26 @@ test("a manager who adds the national concert is asked about its price, and told
     categoryPrices: { Standard: CONCERT_PRICE },
     price_basis: "own",
   });
+  await closeContexts(context);
+});
+
+test("an added showing does not give a plan's exact label as its reason, which would hide the label from fans", async () => {
+  const venue = { venue: "Ulsan", region: "South" };
+  const at = (/** @type {string} */ time) => [showingOf("only", "Dune", "h1", inSeoul(DAY, time), venue)];
+  await publishOpening(service, "ulsan-w1", at("10:00"), { blocked: { A4: "pillar" } });
+  await publishOpening(service, "ulsan-gala", at("20:00"));
+
+  const context = await newContext(browser, DESKTOP);
+  const place = { screen: "programme", opening: "ulsan-gala", at: "Ulsan", day: DAY };
+  const page = await openConsole(context, service, place);
+  await describeShowing(page, { film: "Dune", hall: "Hall 1", start: "15:00" });
+  await page.selectOption("#add-showing [name=opening]", "ulsan-gala");
+  await waitForText(page, ".kept-blocks", "A4 (pillar)");
+  await page.click("#add-showing [name=add]");
+  await page.waitForSelector("#add-showing", { state: "detached" });
+
+  const { showing } = await addedShowing(service, "ulsan-gala", inSeoul(DAY, "15:00"));
+  const seat = await pollOpening(service, "ulsan-gala", `/showings/${showing}/seats/A4`, ({ reason }) => reason);
+  assert.equal(seat.reason, "pillar, as in another opening's seating plan");
   await closeContexts(context);
 });
