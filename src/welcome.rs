@@ -3,7 +3,7 @@
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::{Path, PathBuf};
 
-use usher_backup::inventory::OPERATOR_HASH_FILE;
+use usher_backup::inventory::{OPERATOR_HASH_FILE, OPERATOR_KEY_FILE};
 use usher_events::ids::OpeningId;
 
 /// Where the operator gets the key for the console.
@@ -13,7 +13,9 @@ pub(crate) enum KeySource {
     Settings,
     /// This process generated and printed the key.
     ThisStart,
-    /// An earlier process generated and printed the key.
+    /// The generated key is in a file in the data directory.
+    File,
+    /// An earlier process generated the key, and only its hash is left.
     FirstStart,
 }
 
@@ -72,8 +74,12 @@ impl Welcome {
                 "Sign in to the console with the operator key from your settings.".to_owned()
             }
             KeySource::ThisStart => "Sign in to the console with the operator key printed above.".to_owned(),
+            KeySource::File => format!(
+                "Sign in to the console with the operator key in {}. Keep the key elsewhere, and delete that file.",
+                shell_quote(&self.data_dir.join(OPERATOR_KEY_FILE))
+            ),
             KeySource::FirstStart => format!(
-                "The console's key was printed on the first start. For a new one, delete {} and restart.",
+                "The console's key was generated on the first start. For a new one, delete {} and restart.",
                 shell_quote(&self.data_dir.join(OPERATOR_HASH_FILE))
             ),
         }

@@ -1,5 +1,6 @@
 //! `usher serve`: all roles in one process, with an embedded log and in-memory views.
 
+mod operator_key;
 mod permissions;
 
 use std::convert::Infallible;
@@ -9,20 +10,19 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::OptionFuture;
-use secrecy::{ExposeSecret, SecretString};
+use secrecy::SecretString;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 use tracing::{error, info, warn};
 use usher_backup::extract;
-use usher_backup::inventory::{DRAW_KEY_FILE, LOG_FILE, OPERATOR_HASH_FILE, PASS_KEY_FILE, RECEIPT_KEY_FILE};
+use usher_backup::inventory::{DRAW_KEY_FILE, LOG_FILE, PASS_KEY_FILE, RECEIPT_KEY_FILE};
 use usher_command::claims::{Claims, SubjectKeyStore};
 use usher_command::draw_keys::DrawKeys;
 use usher_command::http::CommandState;
 use usher_command::writer::{self, WriterThreads};
 use usher_config::{Config, TraceFormat};
 use usher_events::event::{KeyPurpose, KeysChanged};
-use usher_events::ids::Hash;
-use usher_http::auth::{self, KeyConfig, KeyKind, Keys};
+use usher_http::auth::{self, Keys};
 use usher_http::key_ring::{self, PublicKey};
 use usher_http::pass::PassKeys;
 use usher_http::receipt::ReceiptKeys;
@@ -30,7 +30,6 @@ use usher_http::server::{ApiGate, Readiness};
 use usher_keys::{KeyStore, LogWriterContext, Registrar};
 use usher_log::Log;
 use usher_log::embedded::{EmbeddedLog, OpenError};
-use usher_projector::booking::SeatNames;
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::dead_letter::{DeadLetters, LoggingDeadLetters};
 use usher_projector::history::memory::LogBackedHistory;
@@ -39,6 +38,7 @@ use usher_projector::progress::InProcessProgress;
 use usher_projector::projection::{Announcer, Projections};
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
+use usher_projector::webhooks::MessageEnricher;
 use usher_query::{QueryState, Readers};
 use usher_runtime::listener::ServerLayers;
 use usher_runtime::shutdown::Shutdown;
@@ -115,16 +115,17 @@ pub(crate) async fn run(
         keys: keys.api.clone(),
         draw_keys: keys.draw,
         passes: keys.passes,
-        receipts: Some(keys.receipts),
+        receipts: keys.receipts,
         claims: keys.claims,
         join_rates,
     };
     subjects::spawn_key_expiry(&config, keys.subjects, writers.writers(), stop.clone());
     shared::spawn_beacon_fetcher(&config, state.clone(), stop.clone())?;
-    let names = Arc::new(SeatNames::new(Arc::new(views.bookings.clone()), partitions));
+    let bookings = Arc::new(views.bookings.clone());
+    let enricher = Arc::new(MessageEnricher::new(bookings.clone(), bookings, partitions));
     let webhook_tasks = webhooks
         .as_ref()
-        .map(|webhooks| webhooks.start_delivery(&names, (&log, partitions), &stop))
+        .map(|webhooks| webhooks.start_delivery(&enricher, (&log, partitions), &stop))
         .transpose()?;
 
     let writing = LogWriterContext { state: state.clone(), generated_pass_key: keys.generated_pass_key };
@@ -142,7 +143,7 @@ pub(crate) async fn run(
         views: Some(query_state.clone()),
         command_api,
         join_rates: Some(Arc::clone(&state.join_rates)),
-        extract_log: Some(ExtractLog { log: Arc::clone(&log), receipts: state.receipts.clone() }),
+        extract_log: Some(ExtractLog { log: Arc::clone(&log), receipts: Arc::clone(&state.receipts) }),
         gate: Some(site_gate),
     };
     let (queries, query_openapi) = usher_query::router(query_state);
@@ -152,6 +153,8 @@ pub(crate) async fn run(
     let start = Startup::begin(&config, &state, Welcome::new(listening, &dir, keys.operator_key_source));
     let layers = ServerLayers { readiness: start.readiness.clone(), gate: start.gate.clone(), metrics };
     let (staff_routes, staff_openapi) = staff.router(&config, &layers, &stop).await?;
+    // The key register is loaded now, so the writers know whether sales are paused.
+    writers.set_wanted_partitions(&(0..partitions).collect::<Vec<_>>());
     usher_http::openapi::merge(&mut openapi, staff_openapi);
     let routes = commands.merge(queries).merge(staff_routes).merge(crate::pages::router(&config.pages));
     let routes = match &demo {
@@ -189,9 +192,7 @@ fn start_writers(
     let address = shared::advertised_url(config, listening);
     let writer_config = shared::writer_config(config, address, Arc::clone(draw_keys));
 
-    let writers = WriterThreads::start(writer_config, Arc::clone(log))?;
-    writers.set_wanted_partitions(&(0..config.log.partitions).collect::<Vec<_>>());
-    Ok(writers)
+    Ok(WriterThreads::start(writer_config, Arc::clone(log))?)
 }
 
 /// The in-memory views and the projections that update them.
@@ -433,7 +434,7 @@ async fn load_or_generate_keys(config: &Config, dir: &Path) -> Result<ServerKeys
     let subject_keys = subjects::store_in_directory(dir);
     let claims = subjects::claim_verifier(config, &subject_keys).await?;
 
-    let (api, operator_key_source) = api_keys(config, dir)?;
+    let (api, operator_key_source) = operator_key::api_keys(config, dir).await?;
     Ok(ServerKeys {
         api,
         operator_key_source,
@@ -494,37 +495,4 @@ async fn generated_signing_key(
         store.merge(&register).await.map_err(other_error)?;
     }
     Ok(is_needed.then_some(secret))
-}
-
-/// Builds the configured API keys. If none is an operator's, adds one that is generated on the first start
-/// and stored only as a hash.
-fn api_keys(config: &Config, dir: &Path) -> Result<(Keys, KeySource), RoleError> {
-    let configured = key_rings::api_keys(config, Vec::new())?;
-    let file = dir.join(OPERATOR_HASH_FILE);
-    if configured.has_operator() {
-        if file.exists() {
-            info!(
-                file = %file.display(),
-                "the generated operator key is unused while the settings have one: delete this file to retire it"
-            );
-        }
-        return Ok((configured, KeySource::Settings));
-    }
-
-    let (sha256, source): (Hash, _) = if file.exists() {
-        let text = text_file::read(&file).map_err(RoleError::Other)?;
-        let unreadable = |error| RoleError::Setting(format!("{}: {error}", file.display()));
-        (text.trim().parse().map_err(unreadable)?, KeySource::FirstStart)
-    } else {
-        let (key, generated) = auth::generate_key("operator", KeyKind::Operator);
-        write_key_file(dir, OPERATOR_HASH_FILE, &generated.sha256.to_string())?;
-        let key = key.expose_secret();
-        terminal::show(&format!("operator key (shown this once, only its hash is kept): {key}\n"));
-        (generated.sha256, KeySource::ThisStart)
-    };
-    let scopes = Vec::new();
-    let prefixes = Vec::new();
-    let generated =
-        KeyConfig { name: "operator".to_owned(), kind: KeyKind::Operator, sha256, scopes, prefixes };
-    Ok((key_rings::api_keys(config, vec![generated])?, source))
 }

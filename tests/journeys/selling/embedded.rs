@@ -158,7 +158,7 @@ async fn serve_prints_the_console_address_and_where_its_key_is() {
         assert!(output.contains(&format!("{}/console\n", usher.url())), "{output}");
         assert_eq!(output.contains("usher_op_"), is_first_start, "{output}");
         assert_eq!(output.contains("printed above"), is_first_start, "{output}");
-        assert_eq!(output.contains("printed on the first start"), !is_first_start, "{output}");
+        assert_eq!(output.contains("generated on the first start"), !is_first_start, "{output}");
     }
 }
 
