@@ -133,6 +133,7 @@ def measure_forwarded(binary: str) -> dict[str, float]:
         "USHER_KAFKA__GROUP": name,
         "USHER_LOG__PARTITIONS": "1",
         "USHER_PASS__KEYS": f'[{{id = "a", secret = "{"p" * 42}A"}}]',
+        "USHER_RECEIPT__KEYS": f'[{{id = "r", secret = "{"r" * 42}A"}}]',
         "USHER_DRAW__KEYS": f'[{{id = "a", secret = "{"k" * 40}"}}]',
     }
     subprocess.run([binary, "migrate"], env=settings | {"USHER_TRACE__FILTER": "error"}, check=True)

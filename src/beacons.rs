@@ -164,6 +164,7 @@ mod tests {
     use usher_command::writer::{WriterConfig, WriterThreads};
     use usher_http::auth::Keys;
     use usher_http::pass::PassKeys;
+    use usher_http::receipt::ReceiptKeys;
     use usher_log::embedded::EmbeddedLog;
     use usher_testing::Wait;
 
@@ -203,7 +204,8 @@ mod tests {
         let passes = Arc::new(PassKeys::new("test", vec![("test".to_owned(), pass_key)]).unwrap());
         let (claims, join_rates) = (Arc::new(Claims::none()), Arc::new(JoinRateLimits::unlimited()));
         let writers = threads.writers();
-        let state = CommandState { writers, keys, draw_keys, passes, receipts: None, claims, join_rates };
+        let receipts = Arc::new(ReceiptKeys::without_secrets("test"));
+        let state = CommandState { writers, keys, draw_keys, passes, receipts, claims, join_rates };
         let body = json!({
             "title": "Northern Lights", "opens_at": "2023-08-23T15:58:24Z",
             "closes_at": Timestamp::now().plus_s(3_600).to_rfc3339(),

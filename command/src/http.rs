@@ -80,8 +80,8 @@ pub struct CommandState {
     pub draw_keys: Arc<DrawKeys>,
     /// The keys that sign passes.
     pub passes: Arc<PassKeys>,
-    /// The keys that sign receipts, if receipts are enabled.
-    pub receipts: Option<Arc<ReceiptKeys>>,
+    /// The keys that sign receipts and door codes.
+    pub receipts: Arc<ReceiptKeys>,
     /// The verifier for entry claims.
     pub claims: Arc<Claims>,
     /// The rate limits on joins.

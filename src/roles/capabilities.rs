@@ -34,12 +34,6 @@ pub(crate) fn log_disabled(service: Service, config: &Config) {
 
     report(
         &[Command],
-        config.receipt.keys.is_empty(),
-        "receipt.keys",
-        "no QR codes or receipts are issued; `usher key receipt` generates a key",
-    );
-    report(
-        &[Command],
         config.postgres.url.expose_secret().is_empty(),
         "postgres.url",
         "API key management, entry claims and webhook redelivery are disabled on this instance",

@@ -43,7 +43,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
 
     let draw_keys = key_rings::draw_keys(&config, None)?;
     let passes = key_rings::pass_keys(&config, None)?;
-    let receipts = Some(key_rings::receipt_keys(&config, None)?);
+    let receipts = key_rings::receipt_keys(&config, None)?;
     let keys = key_rings::api_keys(&config, Vec::new())?;
 
     let listener = listener::listen(&config, 8081).await?;
@@ -133,7 +133,8 @@ fn staff_dependencies(
 
     let writing = LogWriterContext { state: state.clone(), generated_pass_key: None };
     let registrar = Registrar::new(state.keys.clone(), database.into(), Some(writing));
-    let extract_log = ExtractLog { log: Arc::clone(log) as Arc<dyn Log>, receipts: state.receipts.clone() };
+    let extract_log =
+        ExtractLog { log: Arc::clone(log) as Arc<dyn Log>, receipts: Arc::clone(&state.receipts) };
     Ok(StaffRoutes {
         registrar,
         join_rates: Some(Arc::clone(&state.join_rates)),

@@ -51,6 +51,7 @@ pub(crate) async fn check(config: &Config, role: Service) -> Result<(), RoleErro
             let stand_in = |is_missing: bool| is_missing.then(|| auth::generate_secret().into());
             key_rings::draw_keys(config, stand_in(config.draw.keys.is_empty()))?;
             key_rings::pass_keys(config, stand_in(config.pass.keys.is_empty()))?;
+            key_rings::receipt_keys(config, stand_in(config.receipt.keys.is_empty()))?;
             check_command_settings(config).await?;
             check_partition_count(config)
         }
@@ -59,6 +60,7 @@ pub(crate) async fn check(config: &Config, role: Service) -> Result<(), RoleErro
             config.check_timeouts()?;
             key_rings::draw_keys(config, None)?;
             key_rings::pass_keys(config, None)?;
+            key_rings::receipt_keys(config, None)?;
             if !config.http.advertise.trim().is_empty() {
                 shared::check_advertised_url(config.http.advertise.trim())?;
             }
@@ -79,7 +81,6 @@ async fn check_listen_address(address: &str) -> Result<(), RoleError> {
 
 /// Checks the settings that `serve` and `command` share.
 async fn check_command_settings(config: &Config) -> Result<(), RoleError> {
-    key_rings::receipt_keys(config, None)?;
     shared::join_rate_limits(config)?;
     let store = subjects::store_in_directory(&config.data.dir);
     subjects::claim_verifier(config, &store).await.map(drop)

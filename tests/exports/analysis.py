@@ -190,6 +190,7 @@ def main():
         "USHER_LOG__PARTITIONS": "2",
         "USHER_DRAW__KEYS": f'[{{id = "a", secret = "{"k" * 40}"}}]',
         "USHER_PASS__KEYS": f'[{{id = "a", secret = "{"p" * 42}A"}}]',
+        "USHER_RECEIPT__KEYS": f'[{{id = "r", secret = "{"r" * 42}A"}}]',
     }
     psql(server.geturl(), "-c", f"CREATE DATABASE {name}")
     try:

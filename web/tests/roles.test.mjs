@@ -97,7 +97,7 @@ test("without Redis a waiting visitor reloads the page, gets their turn and book
 
 test("without Postgres doors refuse used and cancelled tickets, and upload offline check-ins", { skip }, async (t) => {
   const browser = await launch();
-  const service = await Service.startRoles({ USHER_RECEIPT__KEYS: `[{id = "r", secret = "${"r".repeat(42)}A"}]` });
+  const service = await Service.startRoles();
   const postgres = (action) => promisify(execFile)(process.env.USHER_STACK, ["service", action, "postgres"]);
   t.after(async () => {
     await postgres("start");

@@ -150,7 +150,7 @@ export class Service {
     service.#proxy = createProxy((asked) => service.#parts[isQuery(asked) ? 0 : 2].base);
     await new Promise((done) => service.#proxy.listen(0, "127.0.0.1", done));
     service.base = `http://127.0.0.1:${service.#proxy.address().port}`;
-    const keys = { USHER_PASS__KEYS: ring("p"), USHER_DRAW__KEYS: ring("k"), USHER_AUTH__MERCHANT_KEY: MERCHANT_KEY };
+    const keys = { USHER_PASS__KEYS: ring("p"), USHER_RECEIPT__KEYS: ring("r"), USHER_DRAW__KEYS: ring("k"), USHER_AUTH__MERCHANT_KEY: MERCHANT_KEY };
     const settings = { ...Object.fromEntries(servers), ...keys, ...settingsAt(service.base, more) };
     // A failed start must not keep the tests' process alive.
     service.#proxy.unref();

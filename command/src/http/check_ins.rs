@@ -73,8 +73,7 @@ enum UnpaidGuests {
     responses(
         (status = 201, description = "Checked in; let the guests enter", body = BookingCheckInsResponse),
         (status = 200, description = "Already processed under this id"),
-        (status = 404, description = "Problem `unknown-opening` or `unknown-booking`; `not-found` for a code if \
-            `receipt.keys` is not set"),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
         (status = 409, description = "Problem `already-in` with `at` and `door`; `other-showing` with `showing`; \
             `wrong-time` with `showing`, `starts_at`, `from` and `until`; `booking-cancelled`, with `exchanged_for` after an \
             exchange; `exchange-unfinished`; `code-replaced`; `payment-due` with `booking`, `due` and `places`"),
@@ -90,7 +89,7 @@ async fn check_in(
     Json(body): Json<CheckInBody>,
 ) -> Result<Response, ErrorResponse> {
     let reference = match (&body.code, &body.reference) {
-        (Some(code), None) => match door_codes::verify_door_code(&state, code)? {
+        (Some(code), None) => match door_codes::verify_door_code(&state, code) {
             Some(door_code) if door_code.opening == opening => {
                 door_codes::check_booking_known(&state, &door_code).await?;
                 door_code.reference

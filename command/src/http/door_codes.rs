@@ -24,7 +24,7 @@ use super::openapi::BookingResponse;
 use super::response::no_store_response;
 use super::sender::Sender;
 use super::tickets::EmptyBody;
-use super::{SharedState, problems, receipts, response};
+use super::{SharedState, problems, response};
 use crate::writer::{Priority, Read};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
@@ -119,8 +119,7 @@ fn qr_svg_path(code: &QRCode) -> String {
     request_body = EmptyBody,
     responses(
         (status = 200, description = "The code, which is the same for every request", body = DoorCodeResponse),
-        (status = 404, description = "Problem `unknown-opening` or `unknown-booking`; `not-found` if \
-            `receipt.keys` is not set"),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
         (status = 409, description = "Problem `booking-cancelled`")
     )
 )]
@@ -130,7 +129,7 @@ async fn get_door_code(
     BookingManager(sender): BookingManager,
     Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, ErrorResponse> {
-    let keys = receipts::receipt_keys_or_not_found(&state)?;
+    let keys = &*state.receipts;
     let Sender { actor, venues, .. } = sender;
     state.record_read_by(&opening, &actor);
 
@@ -271,7 +270,7 @@ impl AdmissionTicketResponse {
     responses(
         (status = 200, description = "The current booking", body = AdmissionTicketResponse),
         (status = 404, description = "Problem `unknown-opening`; `unknown-booking`: no booking in this opening has \
-            this code; `not-found` if `receipt.keys` is not set"),
+            this code"),
         (status = 409, description = "Problem `booking-cancelled` or `code-replaced`")
     )
 )]
@@ -282,7 +281,7 @@ async fn look_up_door_code(
 ) -> Result<Response, ErrorResponse> {
     state.check_opening_known(&opening)?;
     let unknown = || problems::from_refusal(&Refusal::UnknownBooking);
-    let door_code = verify_door_code(&state, &code)?;
+    let door_code = verify_door_code(&state, &code);
     let door_code = door_code.filter(|door_code| door_code.opening == opening).ok_or_else(unknown)?;
 
     let read = Read::new(Priority::High, move |opening| {
@@ -306,9 +305,8 @@ pub(super) async fn check_booking_known(state: &SharedState, code: &DoorCode) ->
 }
 
 /// Decodes a door code. Returns `None` if this deployment did not sign it.
-pub(super) fn verify_door_code(state: &SharedState, code: &str) -> Result<Option<DoorCode>, Problem> {
-    let keys = receipts::receipt_keys_or_not_found(state)?;
-    Ok(Some(code)
+pub(super) fn verify_door_code(state: &SharedState, code: &str) -> Option<DoorCode> {
+    Some(code)
         .filter(|code| code.len() <= MAX_DOOR_CODE_BYTES)
-        .and_then(|code| keys.read_booking(code).ok()))
+        .and_then(|code| state.receipts.read_booking(code).ok())
 }

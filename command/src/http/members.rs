@@ -17,7 +17,7 @@ use super::door_codes::AdmissionTicketResponse;
 use super::forward::ForwardToOwner;
 use super::rate_limit::JoinClient;
 use super::response::no_store_response;
-use super::{CommandState, SharedState, problems, receipts};
+use super::{CommandState, SharedState, problems};
 use crate::claims::Person;
 use crate::writer::{Priority, Read};
 
@@ -59,8 +59,8 @@ struct MemberTickets {
     responses(
         (status = 200, description = "The tickets, if any", body = MemberTickets),
         (status = 403, description = "Problem `claim-refused`, with a reason as for a join, or long-lived"),
-        (status = 404, description = "Problem `unknown-opening`; `not-found` if `claims.member_tickets` or \
-            `receipt.keys` is not set"),
+        (status = 404, description = "Problem `unknown-opening`; `not-found` if `claims.member_tickets` is \
+            not set"),
         (status = 410, description = "Problem `subjects-destroyed`"),
         (status = 429, description = "Problem `too-many-joins`: the rate limit per address or member was exceeded"),
         (status = 503, description = "Problem `claims-unavailable`")
@@ -82,7 +82,7 @@ async fn list_member_tickets(
     let person = authenticate_member(&state, &opening, &claim).await?;
     state.join_rates.count_lookup_by(&opening, &person)?;
 
-    let keys = receipts::receipt_keys_or_not_found(&state)?;
+    let keys = &*state.receipts;
     let subject = find_subject(&state, &opening, &person).await?;
     let read = Read::new(Priority::Low, move |opening| {
         Ok(subject.map_or_else(Vec::new, |subject| opening.member_tickets(&subject)))

@@ -10,7 +10,7 @@ use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
 use usher_http::body::{Json, Path};
 use usher_http::problem::Problem;
-use usher_http::receipt::{QueuePosition, ReceiptKeys};
+use usher_http::receipt::QueuePosition;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -19,7 +19,7 @@ use super::callers::TicketOwner;
 use super::forward::{ForwardToOwner, VisitorCommand};
 use super::openapi::KeySetResponse;
 use super::tickets::EmptyBody;
-use super::{CommandState, SharedState, response};
+use super::{SharedState, response};
 use crate::writer::{Owner, QueueReceipt, Read, Reply};
 
 /// How long a client may cache the receipt keys. Published keys are never removed.
@@ -40,11 +40,6 @@ struct ReceiptResponse {
     as_of: AsOf,
 }
 
-pub(super) fn receipt_keys_or_not_found(state: &CommandState) -> Result<&ReceiptKeys, Problem> {
-    let none = || Problem::not_found("receipts are disabled: `receipt.keys` is not set");
-    state.receipts.as_deref().filter(|keys| !keys.ring().is_empty()).ok_or_else(none)
-}
-
 /// Get a receipt for a place in the queue.
 ///
 /// The receipt contains the ticket, its number and the hash chain value of the opening's log. Its holder can later
@@ -57,8 +52,7 @@ pub(super) fn receipt_keys_or_not_found(state: &CommandState) -> Result<&Receipt
     request_body = EmptyBody,
     responses(
         (status = 200, description = "A receipt for the current state", body = ReceiptResponse),
-        (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`; `not-found` if receipts are \
-            disabled")
+        (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`")
     )
 )]
 async fn receipt(
@@ -76,7 +70,7 @@ pub(super) async fn issue_receipt(
     opening: &OpeningId,
     ticket: Ticket,
 ) -> Result<Response, Problem> {
-    let keys = receipt_keys_or_not_found(state)?;
+    let keys = &state.receipts;
     let partition = state.writers.partition_of(opening);
     // A page asks for its receipt by itself, so this is no heartbeat: it must not return a visitor who chose to be away.
     state.writers.presence().record_request();
@@ -102,17 +96,12 @@ pub(super) async fn issue_receipt(
 /// They are separate from the pass keys, and remain published indefinitely.
 #[utoipa::path(
     get, path = "/.well-known/usher-receipts.json", tag = "queue", operation_id = "receipt_keys",
-    responses(
-        (status = 200, description = "The keys", body = KeySetResponse),
-        (status = 404, description = "Problem `not-found`: receipts are disabled")
-    )
+    responses((status = 200, description = "The keys", body = KeySetResponse))
 )]
-async fn get_receipt_key_set(
-    State(state): State<SharedState>,
-) -> Result<([(HeaderName, HeaderValue); 2], Bytes), Problem> {
+async fn get_receipt_key_set(State(state): State<SharedState>) -> ([(HeaderName, HeaderValue); 2], Bytes) {
     let json = HeaderValue::from_static("application/json");
-    Ok((
+    (
         [(header::CONTENT_TYPE, json), (header::CACHE_CONTROL, KEY_SET_CACHE_CONTROL)],
-        receipt_keys_or_not_found(&state)?.published(),
-    ))
+        state.receipts.published(),
+    )
 }

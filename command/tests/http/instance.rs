@@ -102,7 +102,7 @@ impl Instance {
         let passes = Arc::new(pass_keys("usher", 'p'));
         let (claims, join_rates) = (Arc::new(claims), limits.into());
         let writers_handle = writers.writers();
-        let receipts = Some(Arc::new(receipt_keys()));
+        let receipts = Arc::new(receipt_keys());
         let state = CommandState {
             writers: writers_handle,
             keys: api_keys(),

@@ -51,7 +51,7 @@ const MAX_EXTRACT_DURATION: Duration = Duration::from_secs(3_600);
 #[derive(Clone)]
 pub(in crate::roles) struct ExtractLog {
     pub(in crate::roles) log: Arc<dyn Log>,
-    pub(in crate::roles) receipts: Option<Arc<ReceiptKeys>>,
+    pub(in crate::roles) receipts: Arc<ReceiptKeys>,
 }
 
 #[derive(Clone)]
@@ -131,7 +131,7 @@ async fn download_extract(
     info!(%by, %opening, "making an extract");
 
     let disposition = format!("attachment; filename=\"{opening}.usher\"");
-    let receipt_keys = receipts.as_deref().map(public_keys).transpose()?.unwrap_or_default();
+    let receipt_keys = public_keys(&receipts)?;
     let header = Header::new(opening.clone(), partitions, receipt_keys);
     let source = LogSource::new(log, [(header.partition(), 0)]);
     let end = checked_at.map(|as_of| as_of.position(header.partition()));

@@ -139,10 +139,9 @@ async fn the_waiting_room_works_while_postgres_hangs() {
 #[tokio::test]
 async fn each_role_warns_of_its_own_disabled_capabilities_and_names_the_setting() {
     let _permit = machine::light_permit().await;
-    let mut deployment = Deployment::new().await.with_one_partition();
-    deployment.environment.retain(|(name, _)| name != "USHER_RECEIPT__KEYS");
+    let deployment = Deployment::new().await.with_one_partition();
     let roles = RoleProcesses::start(&deployment, 1).await;
-    roles.commands[0].logged("receipt.keys").await;
+    roles.commands[0].logged("claims.issuers").await;
     roles.projector.logged("webhooks.receivers").await;
     roles.query.logged("pages.payment_url").await;
 
@@ -150,7 +149,7 @@ async fn each_role_warns_of_its_own_disabled_capabilities_and_names_the_setting(
         [&roles.commands[0], &roles.projector, &roles.query]
             .map(|role| role.output().lines().any(|line| line.contains("WARN") && line.contains(setting)))
     };
-    assert_eq!(warned("receipt.keys (USHER_RECEIPT__KEYS)"), [true, false, false]);
+    assert_eq!(warned("claims.issuers (USHER_CLAIMS__ISSUERS)"), [true, false, false]);
     assert_eq!(warned("webhooks.receivers"), [false, true, false]);
     assert_eq!(warned("pages.payment_url"), [false, false, true]);
     assert_eq!(warned("auth.operator_key"), [false; 3], "a key that is set must not cause a warning");

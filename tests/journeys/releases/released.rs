@@ -381,7 +381,7 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
     let dir = tempfile::tempdir().unwrap();
     let deployment = async || {
         let (mut deployment, shop) =
-            (Deployment::with_empty_database().await.with_receipt_key(), WebhookReceiver::start().await);
+            (Deployment::with_empty_database().await, WebhookReceiver::start().await);
         deployment.environment.extend([
             shop.receiver_setting(),
             claim_issuer_setting(dir.path()),

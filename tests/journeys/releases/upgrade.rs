@@ -110,7 +110,7 @@ async fn assert_hall_time_is_refused(roles: &RoleProcesses, deployment: &Deploym
 async fn command_instances_of_both_releases_sell_side_by_side() {
     let _permit = machine::exclusive_permit().await;
     let old = previous_binary();
-    let deployment = Deployment::with_empty_database().await.with_receipt_key();
+    let deployment = Deployment::with_empty_database().await;
     let mut roles = RoleProcesses::start_binary(&old, &deployment, 2).await;
     let sale = Sale::start(&roles, &deployment).await;
     add_venue(&roles, &deployment).await;

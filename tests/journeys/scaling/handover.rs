@@ -94,7 +94,7 @@ async fn an_instance_is_ready_even_if_no_partition_is_left_for_it() {
 #[ignore = "trial: runs six instances with slow replays"]
 async fn scaling_from_two_to_six_to_two_instances_delays_no_command_and_costs_nobody_a_turn() {
     let _permit = machine::exclusive_permit().await;
-    let mut deployment = Deployment::new().await.with_receipt_key();
+    let mut deployment = Deployment::new().await;
     deployment.configure(&[("USHER_LOG__PARTITIONS", "12".to_owned())]);
     let mut roles = RoleProcesses::start(&deployment, 2).await;
     wait_until_partitions_balanced(&roles, &deployment).await;

@@ -101,7 +101,7 @@ async fn a_venues_key_reaches_only_its_venue_through_every_staff_operation_of_se
 #[tokio::test]
 async fn a_venues_key_reaches_only_its_venue_through_every_staff_operation_of_the_roles() {
     let _permit = machine::light_permit().await;
-    let deployment = Deployment::new().await.with_one_partition().with_receipt_key();
+    let deployment = Deployment::new().await.with_one_partition();
     let roles = RoleProcesses::start(&deployment, 2).await;
     let mut national = National::schedule(roles.api_client(OPENING)).await;
 

@@ -131,15 +131,17 @@ fn failed_startup_prints_the_reason_in_one_line() {
     let taken = taken.local_addr().unwrap().to_string();
     let draw = format!("[{{id = \"a\", secret = \"{}\"}}]", "k".repeat(40));
     let pass = format!("[{{id = \"a\", secret = \"{}A\"}}]", "p".repeat(42));
-    let everywhere: [(&str, &str); 4] = [
+    let everywhere: [(&str, &str); 5] = [
         ("USHER_HTTP__LISTEN", "0.0.0.0:0"),
         // Without a broker address, usher cannot work out which of its own addresses to advertise.
         ("USHER_KAFKA__BROKERS", ","),
         ("USHER_DRAW__KEYS", &draw),
         ("USHER_PASS__KEYS", &pass),
+        ("USHER_RECEIPT__KEYS", &pass),
     ];
+    let without_receipt_key = &everywhere[..4];
     let late = [("USHER_KAFKA__BROKERS", "127.0.0.1:1"), ("USHER_KAFKA__MESSAGE_TIMEOUT_MS", "9000")];
-    let cases: [StartupFailureCase<'_>; 13] = [
+    let cases: [StartupFailureCase<'_>; _] = [
         (&["serve"], &[("USHER_HTTP__LISTEN", &taken)], "already in use"),
         (&["serve"], &[("USHER_LOG__PARTITION", "3")], "there is no setting `log.partition`"),
         (&["serve"], &[("USHER_LOG__PARTITIONS", "0")], "log.partitions: lower than 1"),
@@ -149,6 +151,8 @@ fn failed_startup_prints_the_reason_in_one_line() {
         (&["--config", "nowhere.toml", "serve"], &[], "nowhere.toml"),
         (&["command"], &[], "USHER_KAFKA__BROKERS"),
         (&["command"], &[("USHER_KAFKA__BROKERS", "127.0.0.1:1")], "draw.keys"),
+        (&["command"], without_receipt_key, "run `usher key receipt`"),
+        (&["settings", "check", "--role", "command"], without_receipt_key, "run `usher key receipt`"),
         (&["command"], &everywhere, "http.advertise (USHER_HTTP__ADVERTISE): required"),
         (&["command"], &late, "not below writer.patience_ms"),
         (&["migrate"], &[("USHER_REDIS__PREFIX", "a{b}")], "redis.prefix: must be"),

@@ -54,6 +54,7 @@ impl Deployment {
             ("USHER_QUERY__AFTER_TIMEOUT_MS", "25000".to_owned()),
             ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY.to_owned()),
             ("USHER_PASS__KEYS", format!("[{{id = \"a\", secret = \"{}A\"}}]", "p".repeat(42))),
+            ("USHER_RECEIPT__KEYS", format!("[{{id = \"r\", secret = \"{}A\"}}]", "r".repeat(42))),
             ("USHER_DRAW__KEYS", format!("[{{id = \"a\", secret = \"{}\"}}]", "k".repeat(40))),
         ];
         let environment = environment.map(|(name, value)| (name.to_owned(), value)).to_vec();
@@ -64,15 +65,6 @@ impl Deployment {
     /// their CPU time.
     pub(crate) fn with_one_partition(mut self) -> Self {
         self.configure(&[("USHER_LOG__PARTITIONS", "1".to_owned())]);
-        self
-    }
-
-    /// Adds a key for signing receipts and door codes.
-    pub(crate) fn with_receipt_key(mut self) -> Self {
-        self.configure(&[(
-            "USHER_RECEIPT__KEYS",
-            format!(r#"[{{id = "r", secret = "{}A"}}]"#, "r".repeat(42)),
-        )]);
         self
     }
 

@@ -111,8 +111,8 @@ pub fn signing_key_pairs(
     Ok(keys)
 }
 
-/// Builds the receipt key ring, which follows secret rotations. Without a secret it still verifies with
-/// former keys.
+/// Builds the receipt key ring: the configured keys, then the `generated` one. The result follows secret
+/// rotations.
 pub fn receipt_keys(config: &Config, generated: Option<SecretString>) -> Result<Arc<ReceiptKeys>, RoleError> {
     let ring = Arc::new(build_receipt_keys(config, generated.clone())?);
     let handle = Arc::clone(&ring);
@@ -123,15 +123,16 @@ pub fn receipt_keys(config: &Config, generated: Option<SecretString>) -> Result<
     Ok(ring)
 }
 
-pub(crate) fn receipt_ring(
-    config: &Config,
-    keys: Vec<(String, SecretString)>,
-) -> Result<ReceiptKeys, KeyRingError> {
-    let issuer = &config.pass.issuer;
-    if keys.is_empty() { Ok(ReceiptKeys::without_secrets(issuer)) } else { ReceiptKeys::new(issuer, keys) }
-}
-
 fn build_receipt_keys(config: &Config, generated: Option<SecretString>) -> Result<ReceiptKeys, RoleError> {
-    let keys = signing_key_pairs(&config.receipt.keys, generated).and_then(|keys| receipt_ring(config, keys));
+    if config.receipt.keys.is_empty() && generated.is_none() {
+        return Err(RoleError::Setting(
+            "receipt.keys (USHER_RECEIPT__KEYS): required, because it signs the tickets' codes; run `usher key \
+             receipt` once, and give every instance `[ITS OUTPUT]`"
+                .to_owned(),
+        ));
+    }
+
+    let keys = signing_key_pairs(&config.receipt.keys, generated)
+        .and_then(|keys| ReceiptKeys::new(&config.pass.issuer, keys));
     keys.map_err(|error| RoleError::Setting(format!("receipt.keys: {error}")))
 }

@@ -15,7 +15,7 @@ use usher_http::peer::Peer;
 use usher_testing::Wait;
 
 use crate::http::fixtures::{schedule, timestamp_from_now};
-use crate::http::instance::{Instance, PARTITION_COUNT, pass_keys, writer_config};
+use crate::http::instance::{Instance, PARTITION_COUNT, pass_keys, receipt_keys, writer_config};
 use crate::http::requests::{MERCHANT_KEY, OPERATOR_KEY, TestResponse, delete, get, post};
 
 pub(super) const TEST_TIMEOUT: Duration = Duration::from_secs(120);
@@ -48,7 +48,7 @@ impl TestGate {
             keys: Keys::default(),
             draw_keys: writer_config("").draw_keys,
             passes: Arc::new(pass_keys("usher", 'p')),
-            receipts: None,
+            receipts: Arc::new(receipt_keys()),
             claims: Arc::new(Claims::none()),
             join_rates: Arc::new(JoinRateLimits::unlimited()),
         };

@@ -178,7 +178,7 @@ async fn assert_hall_stays_occupied(next: &ApiClient) {
 #[tokio::test]
 async fn a_renamed_venue_keeps_its_keys_tickets_fans_and_hall_and_has_one_row_in_every_report() {
     let _permit = machine::light_permit().await;
-    let deployment = Deployment::new().await.with_receipt_key();
+    let deployment = Deployment::new().await;
     let roles = RoleProcesses::start(&deployment, 1).await;
     let api = roles.api_client(OPENING);
     succeed(&api, Method::PUT, "", OPERATOR_KEY, opening(&[VENUE, "Lumen Seoul"], 1)).await;

@@ -65,7 +65,7 @@ async fn a_key_with_only_a_venue_manages_an_opening_while_it_has_no_other_venue(
 #[tokio::test]
 async fn on_the_roles_a_plain_prefix_gives_a_venues_key_no_other_venue() {
     let _permit = machine::light_permit().await;
-    let deployment = Deployment::new().await.with_one_partition().with_receipt_key();
+    let deployment = Deployment::new().await.with_one_partition();
     let roles = RoleProcesses::start(&deployment, 2).await;
     let mut national = National::unscheduled(roles.api_client(OPENING));
 
