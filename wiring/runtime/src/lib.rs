@@ -20,9 +20,9 @@ pub mod shutdown;
 /// An error that stops a role or a subcommand.
 #[derive(Debug, thiserror::Error)]
 pub enum RoleError {
-    #[error("settings: {0}")]
+    #[error("settings: {}", usher_events::text::shorten_quotes(.0))]
     Config(#[from] usher_config::ConfigError),
-    #[error("settings: {0}")]
+    #[error("settings: {}", usher_events::text::shorten_quotes(.0))]
     Setting(String),
     #[error(transparent)]
     Io(#[from] std::io::Error),
