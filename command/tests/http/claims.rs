@@ -8,13 +8,20 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 use usher_command::claims::{Claims, IssuerConfig, KeyFiles, SubjectKeyStore, destroy_expired_keys};
 use usher_command::writer::WriterConfig;
+use usher_events::event::{Event, WriterClaimed};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
+use usher_log::embedded::EmbeddedLog;
+use usher_log::partition::partition_of;
+use usher_log::record::Record;
+use usher_log::tenure::FencingToken;
+use usher_log::{Log, ReportSink};
+use usher_testing::until;
 
 use crate::http::fixtures::{
     CONCERT_PATH, admit, confirm_hold, enter, hold, join, leave, leave_window, opening, schedule,
 };
-use crate::http::instance::{Instance, stop_presence_clock};
+use crate::http::instance::{Instance, PARTITION_COUNT, stop_presence_clock, writer_config};
 use crate::http::presence::{AWAY_AFTER_S, LONG_SILENCE_S};
 use crate::http::requests::{OPERATOR_KEY, TestRequest, Visitor, patch, put, test_id, visitor};
 
@@ -227,6 +234,46 @@ async fn subject_keys_are_destroyed_only_after_the_retention_period() {
     assert_eq!(shop.subject_key_store.openings().await.unwrap(), [concert]);
     destroy_expired_keys(&*shop.subject_key_store, &writers, 30, days(31)).await;
     assert!(shop.subject_key_store.openings().await.unwrap().is_empty());
+}
+
+/// Starts an instance on a log whose last record is `hours` old. Its opening `concert` is over within an hour.
+async fn start_after_shutdown(dir: &TempDir, hours: i64) -> Instance {
+    let log = Arc::new(EmbeddedLog::open(&dir.path().join("log.usher"), PARTITION_COUNT).unwrap());
+    let partition = partition_of(&OpeningId::new("concert").unwrap(), PARTITION_COUNT);
+    let takeover = Event::WriterClaimed(WriterClaimed {
+        at: Timestamp(Timestamp::now().0 - hours * 3_600_000),
+        address: "http://127.0.0.1:1".to_owned(),
+        version: "0".to_owned(),
+        partitions: PARTITION_COUNT,
+    });
+    let record = Record::for_writer(FencingToken { tenure: 5, n: 0 }, &takeover).unwrap();
+    log.append(partition, vec![record], &(Arc::new(drop) as ReportSink));
+    until("the old record", async || log.end(partition).await.unwrap() == 1).await;
+
+    let instance = Instance::on_log(log, writer_config("http://127.0.0.1:1"), None);
+    instance.own_all_partitions().await;
+    let mut body = opening(-1);
+    body["showings"] = json!([]);
+    instance.send(&schedule(&body)).await.expect_status(201);
+    instance
+}
+
+#[tokio::test]
+async fn expired_subject_keys_wait_for_a_day_after_a_jump_but_not_after_a_night() {
+    for (hours_off, is_kept) in [(16, false), (25, true), (400 * 24, true)] {
+        let dir = TempDir::new().unwrap();
+        let instance = start_after_shutdown(&dir, hours_off).await;
+        let store = KeyFiles::new(dir.path().join("subjects"));
+        store.key(&OpeningId::new("concert").unwrap()).await.unwrap();
+        let has_key_after = async |hours: u32| {
+            destroy_expired_keys(&store, &instance.writers(), 0, Timestamp::now().plus_s(hours * 3_600))
+                .await;
+            !store.openings().await.unwrap().is_empty()
+        };
+
+        assert_eq!(has_key_after(23).await, is_kept, "after {hours_off} hours off");
+        assert!(!has_key_after(25).await, "the key must be destroyed once the time has lasted a day");
+    }
 }
 
 #[tokio::test]

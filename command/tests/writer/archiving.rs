@@ -6,11 +6,11 @@ use usher_events::ids::{CommandId, Hash};
 use usher_events::time::Timestamp;
 use usher_log::record::{Headers, Record, encode};
 use usher_log::tenure::{FencingToken, tenure_id};
-use usher_opening::Refusal;
+use usher_opening::{Command, Refusal};
 use uuid::Uuid;
 
 use crate::writer::cluster::{TestCluster, config};
-use crate::writer::commands::{at, draw_keys, join, opening, schedule, set_message_command};
+use crate::writer::commands::{at, draw_keys, hold, join, opening, schedule, set_message_command};
 
 const DAY_S: i64 = 86_400;
 /// When the test showing starts, in seconds after the opening time.
@@ -25,7 +25,8 @@ fn days_after_showing(days: i64) -> Timestamp {
 fn archived_opening(cluster: &mut TestCluster, node: usize) -> Option<ArchivedOpening> {
     let state = cluster.partition(node).state();
     let archived_state = state.archived.get(&opening()).cloned();
-    assert_eq!(archived_state.is_none(), state.openings.contains_key(&opening()));
+    let is_kept = state.openings.contains_key(&opening()) || state.evicted().any(|id| *id == opening());
+    assert_eq!(archived_state.is_none(), is_kept);
     archived_state
 }
 
@@ -91,6 +92,77 @@ fn an_opening_left_open_by_an_outage_is_closed_before_it_can_be_archived() {
     cluster.append_and_report(1);
     assert!(matches!(cluster.events().last(), Some(Event::OpeningClosed(_))));
     cluster.send_ok(1, set_message_command("We are back"));
+}
+
+/// Starts a new instance whose clock shows `now`, and returns it once it has fired the overdue timers.
+fn restart_at(cluster: &mut TestCluster, owner: usize, now: Timestamp) -> usize {
+    cluster.set_wanted(owner, false);
+    cluster.append_and_report(owner);
+
+    cluster.now = now;
+    let node = cluster.add_node(config());
+    cluster.make_owner(node);
+    cluster.advance_ms(60_000);
+    cluster.append_and_report(node);
+    node
+}
+
+/// Sends a command that the opening refuses as archived. Its reply needs a record, which has the clock's time.
+fn expect_archived_refusal(cluster: &mut TestCluster, node: usize) {
+    let late = cluster.send(node, set_message_command("Too late"));
+    cluster.append_and_report(node);
+    assert!(matches!(cluster.expect_refused(late).0, Refusal::Archived { .. }));
+}
+
+#[test]
+fn a_clock_that_is_a_year_ahead_for_some_hours_archives_nothing() {
+    let mut cluster = cluster_days_after_showing(1);
+    let first = restart_at(&mut cluster, 0, days_after_showing(365));
+    expect_archived_refusal(&mut cluster, first);
+    let second = restart_at(&mut cluster, first, days_after_showing(365).plus_s(23 * 3_600));
+    expect_archived_refusal(&mut cluster, second);
+
+    let corrected = restart_at(&mut cluster, second, days_after_showing(2));
+    cluster.send_ok(corrected, set_message_command("The clock was wrong"));
+}
+
+#[test]
+fn a_timer_that_fires_by_a_wrong_clock_does_not_archive_its_opening() {
+    let mut cluster = TestCluster::with_open_opening();
+    cluster.send_ok(0, hold(1, 1, &[0]));
+    cluster.send_ok(0, Command::Close);
+
+    let wrong = restart_at(&mut cluster, 0, days_after_showing(365));
+    assert!(cluster.events().iter().any(|event| matches!(event, Event::HoldsExpired(_))));
+
+    let corrected = restart_at(&mut cluster, wrong, days_after_showing(1));
+    cluster.send_ok(corrected, set_message_command("The clock was wrong"));
+}
+
+#[test]
+fn refusals_from_before_a_jump_do_not_bring_its_time_into_a_closed_opening() {
+    let mut cluster = cluster_days_after_showing(1);
+    let refused = cluster.send(0, join(9));
+    cluster.append_and_report(0);
+    cluster.expect_refused(refused);
+
+    let events = cluster.events();
+    cluster.advance_to(days_after_showing(365));
+    cluster.append_and_report(0);
+    assert_eq!(cluster.events(), events);
+}
+
+#[test]
+fn after_a_long_shutdown_an_opening_is_archived_once_the_time_has_lasted_a_day() {
+    let mut cluster = cluster_days_after_showing(1);
+    let node = restart_at(&mut cluster, 0, days_after_showing(365));
+    assert_eq!(archived_opening(&mut cluster, node), None);
+
+    cluster.advance_to(days_after_showing(367));
+    expect_archived_refusal(&mut cluster, node);
+    assert!(archived_opening(&mut cluster, node).is_some());
+    cluster.read_log(1);
+    assert_eq!(archived_opening(&mut cluster, 1), archived_opening(&mut cluster, node));
 }
 
 #[test]

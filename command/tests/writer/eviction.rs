@@ -234,7 +234,7 @@ fn querying_an_evicted_openings_end_time_does_not_reload_it() {
     let (submitted, value) = cluster.read(0, Read::end_time());
     cluster.append_and_report(0);
     cluster.expect_done(submitted);
-    assert_eq!(value.take(), Some(over_at));
+    assert_eq!(value.take().unwrap().over_at, over_at);
     assert_eq!(copies_in_memory(&mut cluster), 0);
 }
 
