@@ -359,19 +359,15 @@ impl Copier {
 
     /// Copies the records that `source` currently has, then reads them back to verify them.
     pub async fn copy(&mut self, source: &mut dyn Source) -> Result<(), CopyError> {
-        let read = self.copy_available(source).await;
-        // Verify even after an error, because the records copied before it remain valid.
-        self.verify_written().await?;
-        read
-    }
-
-    async fn copy_available(&mut self, source: &mut dyn Source) -> Result<(), CopyError> {
         let mut batch = Vec::new();
         let mut bytes = 0;
         loop {
             let more = source.more().await;
             let Ok(Some(appended)) = more else {
+                // Records that precede an error of the source remain valid. After any other error, verifying would
+                // wait for records that were never written.
                 self.target.write(batch).await?;
+                self.verify_written().await?;
                 return more.map(drop);
             };
             let appended = self.prepare_new_records(appended, source.has_gaps()).await?;
