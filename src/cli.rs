@@ -155,12 +155,14 @@ pub(crate) enum KeyKind {
 pub(crate) enum SubjectsAction {
     /// List the openings that have a key.
     List,
-    /// Permanently destroy an opening's key. Nobody can join it with a claim afterwards, and its tickets can no
-    /// longer be linked to people.
+    /// Permanently destroy a closed opening's key, so that its queue tickets can no longer be linked to people.
     Destroy {
         /// Opening id.
         #[arg(long)]
         opening: OpeningId,
+        /// Destroy the key without checking that the opening has closed. Nobody can join it with a claim afterwards.
+        #[arg(long)]
+        force: bool,
     },
 }
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use tokio_util::sync::CancellationToken;
 use usher_audit_cli::opening_state::has_closed;
-use usher_command::claims::{Claims, KeyFiles, SubjectKeyStore};
+use usher_command::claims::{Claims, KeyFiles, StoredKey, SubjectKeyStore};
 use usher_command::writer::Writers;
 use usher_config::Config;
 use usher_events::ids::OpeningId;
@@ -19,7 +19,7 @@ use super::signing_keys;
 use crate::cli::SubjectsAction;
 
 /// How long `usher subjects destroy` searches the log for the close of the opening.
-const LOG_SEARCH_TIMEOUT: Duration = Duration::from_secs(10);
+const LOG_SEARCH_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// Returns the subject key store in a data directory.
 pub(crate) fn store_in_directory(dir: &Path) -> Arc<dyn SubjectKeyStore> {
@@ -72,11 +72,9 @@ pub(crate) async fn run_action(config: Config, act: SubjectsAction) -> Result<()
             terminal::show(&openings.iter().map(|opening| format!("{opening}\n")).collect::<String>());
             Ok(())
         }
-        SubjectsAction::Destroy { opening } => {
-            let destroyed = destroy(&config, &location, &*store, opening.clone()).await;
-            destroyed.and(location.restore_ownership())?;
-            warn_unless_closed(&config, &opening).await;
-            Ok(())
+        SubjectsAction::Destroy { opening, force } => {
+            let destroyed = destroy(&config, &location, &*store, opening, force).await;
+            destroyed.and(location.restore_ownership())
         }
     }
 }
@@ -87,33 +85,51 @@ async fn destroy(
     location: &KeyLocation,
     store: &dyn SubjectKeyStore,
     opening: OpeningId,
+    force: bool,
 ) -> Result<(), RoleError> {
-    let outcome = if store.destroy(&opening).await.map_err(other_error)? {
-        format!(
-            "destroyed the subject key of `{opening}` in {location}; running instances drop it within a minute\n"
-        )
-    } else if store.destroyed().await.map_err(other_error)?.contains(&opening) {
+    let has_key = store.openings().await.map_err(other_error)?.contains(&opening);
+    let was_destroyed = store.destroyed().await.map_err(other_error)?.contains(&opening);
+
+    let outcome = if was_destroyed {
         format!("the subject key of `{opening}` in {location} was already destroyed\n")
+    } else if has_key {
+        if !force {
+            ensure_closed(config, &opening).await?;
+        }
+        format!(
+            "destroyed the subject key of `{opening}` in {location}; running instances drop it within a minute, and \
+             the next backup erases it from its file\n"
+        )
+    } else if ensure_closed(config, &opening).await.is_ok() {
+        // Backups keep a key that was merely lost. Only the log tells such an opening from a mistyped id.
+        format!(
+            "`{opening}` has no subject key in {location}; the next backup erases any copy from its file\n"
+        )
     } else {
         return Err(other_error(format!(
             "the opening `{opening}` has no subject key in {location}; see `usher subjects list`"
         )));
     };
+
+    if !store.destroy(&opening).await.map_err(other_error)? {
+        store.keep(&opening, &StoredKey::Destroyed).await.map_err(other_error)?;
+    }
     signing_keys::record_destroyed(&location.key_store(config)?, opening).await?;
     terminal::show(&outcome);
     Ok(())
 }
 
-/// Says what a running sale loses with its key. Erasure must not depend on the log, so an unreadable one is no error.
-async fn warn_unless_closed(config: &Config, opening: &OpeningId) {
+/// Fails unless the log records the close of `opening`.
+async fn ensure_closed(config: &Config, opening: &OpeningId) -> Result<(), RoleError> {
     let state = match tokio::time::timeout(LOG_SEARCH_TIMEOUT, has_closed(config, opening)).await {
-        Ok(Ok(true)) => return,
-        Ok(Ok(false)) => "has not closed",
-        Ok(Err(_)) | Err(_) => "may still be open (its log could not be read to the end)",
+        Ok(Ok(true)) => return Ok(()),
+        Ok(Ok(false)) => "has not closed".to_owned(),
+        Ok(Err(_)) => "may still be open: its log cannot be read (`usher audit check` says why)".to_owned(),
+        Err(_) => "may still be open: reading its log took too long".to_owned(),
     };
 
-    terminal::note(&format!(
-        "warning: `{opening}` {state}. Without its key, members cannot join, and guests are not limited per address \
-         (max_per_source). Close the opening unless you intend that"
-    ));
+    Err(other_error(format!(
+        "`{opening}` {state}. Without its key, members could not join, and guests would not be limited per address. \
+         Close the opening first, or add --force"
+    )))
 }

@@ -2,6 +2,8 @@
 
 mod added_partitions;
 mod bad_record;
+mod damage;
+mod erasure;
 mod incremental;
 mod keys;
 mod lost_records;
@@ -10,6 +12,7 @@ pub(crate) mod moving;
 mod rebuild;
 mod refusals;
 pub(crate) mod restored_views;
+mod resuming;
 pub(crate) mod second_region;
 mod site;
 
@@ -84,7 +87,7 @@ async fn every_data_file_is_backed_up_or_listed_as_rebuildable() {
 
 #[test]
 fn backup_docs_have_only_the_shell_blocks_that_these_tests_execute() {
-    assert_eq!(include_str!("../../docs/operate/backup.md").matches("```sh").count(), 10);
+    assert_eq!(include_str!("../../docs/operate/backup.md").matches("```sh").count(), 9);
     assert_eq!(include_str!("../../docs/operate/moving.md").matches("```sh").count(), 4);
 }
 
@@ -155,7 +158,10 @@ async fn backups_from_release_128acf0_restore_and_warn_of_the_missing_receipt_ke
     site.run("mv full.usher monday.usher; mv incremental.usher tuesday.usher");
     site.assert_refuses("usher log copy --from tuesday.usher --to data", "are missing");
     let [_, _, restore] = shell_blocks(BACKUP_DOC, "Incremental backups");
-    assert!(site.run(&restore).contains("the copy has no receipt key"));
+    assert!(
+        site.run(&restore.replace("--to data", "--to data --no-pause"))
+            .contains("the copy has no receipt key")
+    );
     let original = tempfile::tempdir().unwrap();
     fs::copy(
         unpack_data_directory(&release, original.path()).join("receipt.key"),
@@ -172,7 +178,7 @@ async fn backups_from_release_3b93b69_restore_with_all_keys() {
     unpack_archive(&release.join("backups.tar.gz"), &site.path(""));
     site.run("mv full.usher monday.usher; mv incremental.usher tuesday.usher");
     let [_, _, restore] = shell_blocks(BACKUP_DOC, "Incremental backups");
-    site.run(&restore);
+    site.run(&restore.replace("--to data", "--to data --no-pause"));
     check_released_data_directory(&release, &site.path("data")).await;
 }
 
@@ -234,6 +240,14 @@ async fn deleted_topic_is_restored_onto_existing_views_or_empty_servers() {
     site.run("usher migrate");
     let roles = site.start_roles().await;
     site.verify_earlier_sales_and_sell(&roles).await;
+    // Without the database, a backup has the records and fails. A standby follows without it on purpose.
+    let without_database = "env USHER_POSTGRES__URL= usher log copy --from kafka --to backup/usher.usher";
+    let printed = site.run(&format!("{without_database} || echo \"exit code $?\""));
+    assert!(printed.contains("verified openings") && printed.contains("exit code 1"), "{printed}");
+    let mut standby = site.spawn(&format!("{without_database} --follow"));
+    standby.logged("up to date").await;
+    standby.stop().await;
+
     site.run(&back_up);
     roles.api_client("after-the-backup").schedule(4, 4).await;
     let is_listed =

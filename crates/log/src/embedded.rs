@@ -4,11 +4,13 @@
 //! caller's mailbox and form the next append. Handing off to a dedicated thread took longer than the disk
 //! write, and a page-based store would write several places per commit and take twice as long again.
 
+mod auxiliary;
 mod bookmark;
 mod file;
 mod frame;
 mod frames;
 mod index;
+mod inspection;
 mod preallocation;
 mod recent;
 mod storage;
@@ -27,6 +29,7 @@ use tracing::info;
 pub use self::bookmark::Bookmark;
 use self::file::{LogFile, Scan, WriteCursor};
 pub use self::frames::{AUXILIARY_PARTITION, Appended, Frames, FramesError, RecordRange};
+pub use self::inspection::{FilePart, Inspection, IntactFrame};
 use self::storage::DirectFile;
 pub use self::storage::{BLOCK_BYTES, Storage};
 use super::{AppendError, AppendReport, Log, LogReader, Partition, ReadError, ReportSink};
@@ -134,7 +137,18 @@ impl EmbeddedLog {
 
     /// Removes the preallocated space after the last record.
     pub fn trim(&self) -> io::Result<()> {
-        self.file.trim_preallocated_space(&self.write_cursor.lock())
+        self.set_file_length(self.data_length())
+    }
+
+    /// The byte position just after the last record. It is unreliable once a write has failed.
+    pub fn data_length(&self) -> u64 {
+        self.write_cursor.lock().end()
+    }
+
+    /// Truncates the file, or pads it with zeros. Nothing may be appended after records have been cut off.
+    pub fn set_file_length(&self, length: u64) -> io::Result<()> {
+        let _writing = self.write_cursor.lock();
+        self.file.set_length(length)
     }
 
     /// Durably writes the records and returns the first one's offset.

@@ -38,6 +38,11 @@ impl PartitionTip {
             Cursor { tenure: stamp.tenure, n: stamp.n.saturating_sub(1), open: true, ..Cursor::default() };
         Self { end: first.offset, last: None, cursor }
     }
+
+    /// The end of a partition whose last record is `last`. It only serves to check that another log has that record.
+    pub fn ending_with(last: &StoredRecord) -> Self {
+        Self { end: last.offset + 1, last: Some(record_fingerprint(last)), cursor: Cursor::default() }
+    }
 }
 
 /// The head of an opening's hash chain.

@@ -1,5 +1,4 @@
-//! Tests that an incremental backup reads only new records. The tests corrupt the records that were already copied, so
-//! that a command that reads them again fails.
+//! Tests that an incremental backup reads only the source's new records, and completes an interrupted one.
 
 use std::fs;
 
@@ -11,10 +10,9 @@ use crate::support::machine;
 const EARLY_BYTE: usize = 70;
 
 #[tokio::test]
-async fn only_full_verification_and_restores_reread_the_verified_part_of_a_backup() {
+async fn a_backup_does_not_read_the_records_of_the_source_that_it_already_has() {
     let _permit = machine::light_permit().await;
-    let ([back_up, restore], [verify]) =
-        (shell_blocks(BACKUP_DOC, "Full backups"), shell_blocks(BACKUP_DOC, "Verification and errors"));
+    let [back_up, restore] = shell_blocks(BACKUP_DOC, "Full backups");
     let mut site = OperatorShell::with_operator_key();
     let usher = site.start_serve().await;
     usher.api_client("old").schedule_in(3_000, 4, 4).await;
@@ -22,19 +20,12 @@ async fn only_full_verification_and_restores_reread_the_verified_part_of_a_backu
     site.run("cp backup/usher.usher full.usher");
     usher.api_client("new").schedule_in(3_000, 4, 4).await;
     usher.stop().await;
-    let files = ["data/log.usher", "backup/usher.usher", "full.usher"];
-    files.iter().for_each(|file| site.corrupt_file(file, EARLY_BYTE));
+    site.corrupt_file("data/log.usher", EARLY_BYTE);
 
     let since = "usher log copy --from data --to new.usher --since full.usher";
     assert!(site.run(&back_up).contains("verified openings: 1 (those that changed"));
     assert!(site.run(since).contains("verified openings: 1 (those that changed"));
-    site.corrupt_file("data/log.usher", EARLY_BYTE);
-    site.assert_refuses(&verify, "damaged");
-    site.assert_refuses(&format!("{since} --verify"), "damaged");
-    site.assert_refuses("usher log copy --from backup/usher.usher --to restored", "damaged");
 
-    files[1..].iter().for_each(|file| site.corrupt_file(file, EARLY_BYTE));
-    assert!(site.run(&verify).contains("verified openings: 2"));
     site.run("rm -r data; usher log copy --from full.usher --to chain");
     assert!(site.run(&restore).contains("verified openings: 2"));
     assert!(site.run("usher log copy --from new.usher --to chain").contains("verified openings: 2"));
@@ -50,7 +41,7 @@ async fn a_backup_with_nothing_new_says_so_and_does_not_look_empty() {
     usher.stop().await;
     assert!(site.run("usher log copy --from data --to full.usher").contains("verified openings: 1\n"));
 
-    for destination in ["full.usher", "1.usher --since full.usher", "2.usher --since 1.usher --verify"] {
+    for destination in ["full.usher", "1.usher --since full.usher", "2.usher --since 1.usher"] {
         let printed = site.run(&format!("usher log copy --from data --to {destination}"));
         assert!(printed.contains("no opening has changed since the earlier backup"), "{printed}");
         assert!(!printed.contains("verified openings"), "{printed}");

@@ -118,7 +118,7 @@ async fn claims_are_refused_while_the_subject_key_is_lost() {
     site.run("grep -q TicketMoved data/log.usher");
 
     // A subject key that was deliberately destroyed must stay destroyed after a restore.
-    site.run("usher subjects destroy --opening claims");
+    site.run("usher subjects destroy --opening claims --force");
     site.start_serve().await.stop().await;
     site.run("rm -r data/subjects data/keys.json");
     site.run(&repair);

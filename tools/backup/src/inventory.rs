@@ -6,6 +6,8 @@ pub const DRAW_KEY_FILE: &str = "draw.key";
 pub const PASS_KEY_FILE: &str = "pass.key";
 pub const RECEIPT_KEY_FILE: &str = "receipt.key";
 pub const OPERATOR_HASH_FILE: &str = "operator.sha256";
+/// The generated operator key itself, until the operator has read and deleted it. A backup has only its hash.
+pub const OPERATOR_KEY_FILE: &str = "operator.key";
 
 /// The kind of data stored outside the log, which determines how a backup reads and restores it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -56,5 +58,5 @@ const CACHE_FILES: [&str; 3] = ["log.index", "snapshots", usher_keys::LOCK_FILE]
 
 /// Returns every file name that usher uses in a data directory.
 pub fn files() -> impl Iterator<Item = &'static str> {
-    STATE_ITEMS.iter().map(|item| item.file).chain([LOG_FILE]).chain(CACHE_FILES)
+    STATE_ITEMS.iter().map(|item| item.file).chain([LOG_FILE, OPERATOR_KEY_FILE]).chain(CACHE_FILES)
 }

@@ -1,22 +1,25 @@
 //! `usher log copy`: backup, restore, and moving a log to other servers.
 
+mod backup_file;
 mod error;
 mod file;
+mod integrity;
+mod partial;
 mod plan;
+mod restore;
 mod resume;
 mod side;
 mod state;
 mod summary;
 mod verification;
 
-use std::fs;
 use std::sync::Arc;
 use std::time::Duration;
 
 use clap::{Args, Subcommand};
 use rustix::fs::Mode;
 use tokio_util::sync::CancellationToken;
-use tracing::info;
+use tracing::{info, warn};
 use usher_config::Config;
 use usher_events::event::KeyPurpose;
 use usher_keys::KeyRegister;
@@ -25,8 +28,10 @@ use usher_log::embedded::{Bookmark, EmbeddedLog};
 use usher_log::partition::partition_of;
 use usher_runtime::{RoleError, other_error};
 
+use self::backup_file::BackupFile;
 pub use self::error::Error;
-use self::file::Manifest;
+pub use self::integrity::Damage;
+use self::partial::PartialFile;
 use self::plan::CopyPlan;
 use self::side::CopyEndpoint;
 use self::state::BackupState;
@@ -72,9 +77,9 @@ pub struct CopyOptions {
     /// Restore only lost keys and a lost webhook outbox, to a deployment that still has its log.
     #[arg(long, conflicts_with_all = ["since", "follow"])]
     state_only: bool,
-    /// Also read and verify what earlier copies wrote to the backup file, or to the `--since` file.
+    /// Do not pause sales after a restore. Use it only if the source has every record, as in a planned move.
     #[arg(long)]
-    verify: bool,
+    no_pause: bool,
 }
 
 /// Runs a `usher log` subcommand.
@@ -84,22 +89,46 @@ pub async fn run_command(
     stop: CancellationToken,
 ) -> Result<(), RoleError> {
     let LogCommand::Copy(options) = command;
-    let interrupted = || other_error("interrupted: the copy is incomplete; run the same command again");
-    let copied = stop.run_until_cancelled(CopySession::start(&config, &options)).await;
+    let copied = match copy(&config, &options, None, &stop).await {
+        Err(Error::Damaged(damage)) => copy(&config, &options, Some(damage), &stop).await,
+        copied => copied,
+    };
+    copied.map_err(other_error)
+}
+
+/// Copies, reports the result and follows the source if asked to. With `damage`, a new file replaces the destination.
+async fn copy(
+    config: &Config,
+    options: &CopyOptions,
+    damage: Option<Damage>,
+    stop: &CancellationToken,
+) -> Result<(), Error> {
+    let started = stop.run_until_cancelled(CopySession::start(config, options, damage.is_some())).await;
     // Even a failed copy may have created files.
     let inherited = inherit_ownership(&options.to);
-    let mut session = copied.ok_or_else(interrupted)?.map_err(other_error)?;
+    let mut session = match (started.ok_or(Error::Interrupted)?, damage) {
+        (Err(cause), Some(damage)) => return Err(Error::Unreplaced { damage, cause: cause.into() }),
+        (Ok(session), Some(damage)) => {
+            warn!(%damage, "replaced the damaged backup with a verified new file: check its disk");
+            session
+        }
+        (started, None) => started?,
+    };
     inherited?;
+
     summary::print_copy_position(&session.copier, &session.plan);
     summary::print_contents(&session.plan);
     summary::warn_of_missing_data(&session.plan);
-    summary::warn_of_lost_draw_key(&config, &session.plan);
-    if options.follow {
+    summary::warn_of_lost_draw_key(config, &session.plan);
+    restore::print_next_steps(config, &session.plan, options);
+
+    if options.follow && session.plan.unread.is_empty() {
         info!("the copy is up to date; following new records");
-        session.follow(&stop).await.map_err(other_error)?;
+        let followed = session.follow(stop).await;
+        followed.inspect_err(|error| session.undo_failed_write(error))?;
         summary::print_copy_position(&session.copier, &session.plan);
     }
-    session.finish().map_err(other_error)
+    session.finish()
 }
 
 /// Gives the files in a data directory to its owner, because root restores for a service with another account.
@@ -129,14 +158,15 @@ pub async fn stored_register(config: &Config, location: &Location) -> Result<Key
 
 struct CopySession {
     plan: CopyPlan,
-    target: Target,
+    /// `None` unless the destination is a backup file.
+    backup: Option<BackupFile>,
     copier: Copier,
     verification: Verification,
 }
 
 impl CopySession {
     /// Copies the source's current contents, and verifies the copy.
-    async fn start(config: &Config, options: &CopyOptions) -> Result<Self, Error> {
+    async fn start(config: &Config, options: &CopyOptions, replaces: bool) -> Result<Self, Error> {
         if options.since.is_some() && !matches!(options.to, Location::File(_)) {
             return Err(Error::SinceNeedsFile);
         }
@@ -144,15 +174,13 @@ impl CopySession {
             return Err(Error::SamePlace);
         }
 
-        let mut plan = CopyPlan::new(config, options).await?;
+        let mut plan = CopyPlan::new(config, options, replaces).await?;
+        restore::check_can_pause(&plan, options)?;
         // Make new files readable only by their owner, because copies contain keys.
         rustix::process::umask(Mode::from_raw_mode(0o077));
 
-        // A new file has the extension `.partial` until it is verified, so that an incomplete copy is not
-        // mistaken for a backup.
-        let is_new = plan.to.is_missing_or_empty_file();
         let partitions = plan.manifest.partitions;
-        let mut rename = None;
+        let mut partial = None;
         let target = match &mut plan.to.storage {
             LogStorage::Cluster(cluster) => {
                 if plan.tally_before_copy.tips.is_empty() && !options.state_only {
@@ -160,54 +188,65 @@ impl CopySession {
                 }
                 Target::Log(cluster.log()?)
             }
+            LogStorage::File(path, _) if plan.is_new_file => {
+                let created = if replaces { PartialFile::replacing(path) } else { PartialFile::create(path) };
+                *path = partial.insert(created.map_err(Error::io(path))?).path();
+                Target::File(Arc::new(EmbeddedLog::open_partial(path, partitions)?))
+            }
             LogStorage::File(path, _) => {
-                let name = std::path::absolute(&path).map_err(Error::io(path))?;
-                let dir = name.with_file_name("");
-                fs::create_dir_all(&dir).map_err(Error::io(&dir))?;
-                if is_new {
-                    path.add_extension("partial");
-                    discard_partial_file(path).map_err(Error::io(path))?;
-                    rename = Some((name, dir));
-                }
-                Target::File(Arc::new(match &plan.to.file.skipped {
+                let log = match &plan.to.file.skipped {
                     Some(skipped) => EmbeddedLog::open_after(path, partitions, skipped.end)?,
                     None => EmbeddedLog::open_partial(path, partitions)?,
-                }))
+                };
+                partial::remove_abandoned(path).map_err(Error::io(path))?;
+                Target::File(Arc::new(log))
             }
         };
+        restore::pause_sales(&mut plan, options).await?;
 
+        let backup = match (&plan.to.storage, &target) {
+            (LogStorage::File(path, None), Target::File(log)) => {
+                Some(BackupFile::new(path.clone(), Arc::clone(log), &plan))
+            }
+            _ => None,
+        };
         let since: Vec<_> = (0..partitions).map(|partition| plan.tally_before_copy.end(partition)).collect();
-        let mut copier = Copier::new(target.clone(), &since).await?;
-        let mut verification = Verification::new(&plan)?;
+        let copier = Copier::new(target, &since).await?;
+        let verification = Verification::new(&plan)?;
+        let mut session = Self { plan, backup, copier, verification };
+        let written = session.write_planned(options).await;
+        written.inspect_err(|error| session.undo_failed_write(error))?;
+
+        if let (LogStorage::File(path, _), Some(partial)) = (&mut session.plan.to.storage, partial) {
+            *path = partial.publish().map_err(Error::io(path))?;
+            if let Some(backup) = &mut session.backup {
+                backup.path.clone_from(path);
+            }
+        }
+        Ok(session)
+    }
+
+    async fn write_planned(&mut self, options: &CopyOptions) -> Result<(), Error> {
+        let Self { plan, copier, verification, .. } = self;
         if !options.state_only {
             copier
                 .copy(&mut plan.from.bounded_source(&plan.tally_before_copy, &plan.source_end_offsets)?)
                 .await?;
             verification.check(&plan.expected).await?;
         }
-
-        let mut session = Self { plan, target, copier, verification };
-        session.write_state(session.plan.from.file.end).await?;
-        if let (LogStorage::File(path, _), Some((name, dir))) = (&mut session.plan.to.storage, rename) {
-            fs::rename(&path, &name)
-                .and_then(|()| fs::File::open(dir)?.sync_all())
-                .map_err(Error::io(&name))?;
-            *path = name;
-        }
-
-        Ok(session)
+        self.write_state(self.plan.from.file.end).await
     }
 
     /// Writes the keys and the webhook outbox to the destination. If the source is a file, `source_end` marks the
     /// last frame that was copied from it.
     async fn write_state(&mut self, source_end: Option<Bookmark>) -> Result<(), Error> {
-        let Self { plan, target, copier, verification } = self;
+        let Self { plan, backup, copier, verification } = self;
         let partition = |opening: &_| partition_of(opening, plan.manifest.partitions);
         let mut state = plan.state.clone();
         if let Some(outbox) = &mut state.webhooks {
             outbox.remap_offsets(partition, |partition, offset| copier.moved(partition, offset));
         }
-        match (plan.to.state_store(), target) {
+        match (plan.to.state_store(), backup) {
             (Some(home), _) => {
                 state.webhooks.take_if(|_| !plan.restores_outbox);
                 let known = &plan.expected.heads;
@@ -216,12 +255,8 @@ impl CopySession {
                     openings.map(|opening| (opening.clone(), partition(opening))).collect();
                 state.write(home, &openings).await
             }
-            (None, Target::File(log)) => {
-                let resume = verification.resume_point(source_end).await?;
-                state.manifest = Some(Manifest { resume, ..plan.manifest.clone() });
-                file::append_trailer(log, &state)
-            }
-            (None, Target::Log(_)) => Ok(()),
+            (None, Some(backup)) => backup.write_state(state, verification, source_end).await,
+            (None, None) => Ok(()),
         }
     }
 
@@ -239,6 +274,10 @@ impl CopySession {
             let mut state = BackupState::default();
             from.read_state(&mut state, |kind| kind == StateKind::Outbox).await?;
             self.copier.copy(reading.source()).await?;
+            if let Some(backup) = &mut self.backup {
+                backup.keep_records();
+                backup.check_if_due()?;
+            }
             from.read_state(&mut state, |kind| kind != StateKind::Outbox).await?;
             if let RecordReader::File(source) = &reading
                 && let Some(trailer) = source.beside.last().filter(|_| from.state_store().is_none())
@@ -247,7 +286,7 @@ impl CopySession {
                     location: from.location.to_string(),
                     cause: cause.into(),
                 };
-                state = serde_json::from_slice(&trailer.record.value).map_err(unreadable)?;
+                state = file::parse_trailer(trailer).map_err(unreadable)?;
             }
 
             self.plan.restores_outbox |=
@@ -270,18 +309,14 @@ impl CopySession {
         }
     }
 
-    /// Trims a backup's preallocated space, so that any truncation is detectable.
-    fn finish(self) -> Result<(), Error> {
-        match (&self.plan.to.storage, &self.target) {
-            (LogStorage::File(path, None), Target::File(log)) => log.trim().map_err(Error::io(path)),
-            _ => Ok(()),
+    fn undo_failed_write(&self, error: &Error) {
+        if let Some(backup) = &self.backup {
+            backup.undo_failed_write(error);
         }
     }
-}
 
-/// Truncates the partial file of an interrupted copy. Fails if that copy is still running.
-fn discard_partial_file(path: &std::path::Path) -> std::io::Result<()> {
-    let file = fs::File::options().append(true).create(true).open(path)?;
-    file.try_lock().map_err(|_| std::io::Error::other("another copy is writing it"))?;
-    file.set_len(0)
+    fn finish(self) -> Result<(), Error> {
+        self.backup.map_or(Ok(()), BackupFile::finish)?;
+        if self.plan.unread.is_empty() { Ok(()) } else { Err(Error::Unread(self.plan.unread)) }
+    }
 }

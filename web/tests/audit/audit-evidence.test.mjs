@@ -145,15 +145,15 @@ test("receipts and checkpoints can be verified as the reference describes them",
   }
 });
 
-test("`subjects destroy` succeeds, and warns of the limit per address only until the opening has closed", async () => {
+test("`subjects destroy` refuses until the opening has closed", async () => {
   const opening = await service.schedule({ opensInS: 1_800, policy: { max_per_source: 1 } });
   await joinFrom(service, opening, "203.0.113.7");
   const destroy = () =>
     runUsher(["subjects", "destroy", "--opening", opening], { env: { USHER_DATA__DIR: service.dir } });
 
   const live = await destroy();
-  assert.equal(live.code, 0, live.stderr);
-  assert.match(live.stderr, /warning: .* has not closed.*not limited per address/);
+  assert.equal(live.code, 1, live.stderr);
+  assert.match(live.stderr, /has not closed.*not limited per address/);
 
   await service.operate("POST", `${opening}/close`);
   const closed = await destroy();

@@ -5,6 +5,7 @@ use std::io;
 use serde::{Deserialize, Serialize};
 
 use super::frame::{FRAME_HEADER_BYTES, FrameHeader};
+use super::frames::AUXILIARY_PARTITION;
 use super::window::FileWindow;
 
 /// Marks the end of one frame in a log file, by the frame's byte offset and checksum. Any file with the same frame at
@@ -21,11 +22,12 @@ impl Bookmark {
     }
 
     /// Whether the file still has the bookmarked frame's header. Unlike [`Self::locate`], this does not read the frame.
+    /// An auxiliary frame may have been edited meanwhile, so its checksum is not compared.
     pub(super) fn is_in(self, window: &mut FileWindow) -> io::Result<bool> {
         let head = window.bytes_at(self.frame_position, FRAME_HEADER_BYTES)?;
         Ok(head
             .and_then(|bytes| FrameHeader::parse(&bytes))
-            .is_some_and(|head| head.checksum() == self.checksum))
+            .is_some_and(|head| head.checksum() == self.checksum || head.partition == AUXILIARY_PARTITION))
     }
 
     /// The byte offset just after the bookmarked frame, or `None` if the file does not have that frame.

@@ -186,7 +186,7 @@ impl LogFile {
         let partition_index = self.partitions.get(partition as usize);
         let partition_index =
             partition_index.ok_or_else(|| invalid_data(&format!("there is no partition {partition}")))?;
-        let begin = cursor.position + cursor.buffered_blocks.len() as u64;
+        let begin = cursor.end();
         let first = *partition_index.end_offset.borrow();
         let at = Timestamp::now();
         let head = frame::write_frame(partition, first, at, records.iter(), &mut cursor.buffered_blocks)?;
@@ -202,7 +202,7 @@ impl LogFile {
         let mut heads = Vec::new();
         for Appended { partition, records } in appends {
             for records in records.chunk_by(|one, next| one.appended_at == next.appended_at) {
-                let begin = cursor.position + cursor.buffered_blocks.len() as u64;
+                let begin = cursor.end();
                 let [StoredRecord { offset, appended_at, .. }, ..] = records else { continue };
                 let records = records.iter().map(|stored| &stored.record);
                 let head = frame::write_frame(
@@ -225,8 +225,14 @@ impl LogFile {
         Ok(())
     }
 
-    pub(super) fn trim_preallocated_space(&self, cursor: &WriteCursor) -> io::Result<()> {
-        self.storage.cut(cursor.position + cursor.buffered_blocks.len() as u64)
+    pub(super) fn set_length(&self, length: u64) -> io::Result<()> {
+        self.storage.cut(length)
+    }
+
+    /// Replaces the cursor's copy of the last partial block with what the file has there.
+    pub(super) fn reload_last_block(&self, cursor: &mut WriteCursor) -> io::Result<()> {
+        cursor.buffered_blocks = self.read_bytes(cursor.position, cursor.end())?.into();
+        Ok(())
     }
 
     /// The first partition that does not start at offset 0, with its first offset.
@@ -262,6 +268,11 @@ impl LogFile {
 }
 
 impl WriteCursor {
+    /// The file position at which the next frame starts.
+    pub(super) fn end(&self) -> u64 {
+        self.position + self.buffered_blocks.len() as u64
+    }
+
     /// Writes the buffered blocks, and retains the last partial one.
     fn write(&mut self, storage: &dyn Storage) -> io::Result<()> {
         let size = self.buffered_blocks.len();

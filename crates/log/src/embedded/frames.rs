@@ -5,6 +5,7 @@ use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use super::auxiliary;
 use super::bookmark::Bookmark;
 use super::file::FILE_MAGIC;
 use super::frame::{self, FRAME_HEADER_BYTES};
@@ -171,6 +172,7 @@ impl Frames {
         let Some(later) = self.window.find_frame(self.position)? else { return Ok(None) };
         // Writes are sequential, so if a later frame exists, this one must be complete. Read it again.
         self.window.refresh()?;
+        self.position = auxiliary::skip_torn(&mut self.window, self.position)?.unwrap_or(self.position);
         match self.read_frame()? {
             Some(appended) => Ok(Some(appended)),
             None => Err(FramesError::Torn { at: self.position, later }),

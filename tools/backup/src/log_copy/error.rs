@@ -8,6 +8,8 @@ use usher_log::copy::CopyError;
 use usher_log::embedded::{FramesError, OpenError};
 use usher_runtime::RoleError;
 
+use super::integrity::Damage;
+
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     #[error("--since writes a part of a log: `--to` must be a file whose name ends in `.usher`")]
@@ -18,6 +20,8 @@ pub enum Error {
     StateNeedsLog,
     #[error("--from and --to are the same place")]
     SamePlace,
+    #[error("interrupted: the copy is incomplete; run the same command again")]
+    Interrupted,
     #[error(
         "--since {0} has records that the source lacks, so they are different logs: take a new full backup"
     )]
@@ -26,6 +30,23 @@ pub enum Error {
     File(PathBuf, FramesError),
     #[error("{0} is incomplete: {1}. Use an intact copy, or --up-to-tear to accept what it has")]
     Incomplete(PathBuf, String),
+    #[error("{0}: check its disk, and run the same command again to replace it")]
+    Damaged(#[from] Damage),
+    #[error("{0}, so a backup that continues it could not be restored: take a new full backup")]
+    DamagedSince(Damage),
+    #[error(
+        "{damage}, and could not be replaced. Keep it, and back up to a new file meanwhile. The cause: {cause}"
+    )]
+    Unreplaced { damage: Damage, cause: Box<Self> },
+    #[error(
+        "the records were copied, but the backup's keys or webhooks are missing or out of date: {}",
+        .0.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ")
+    )]
+    Unread(Vec<Self>),
+    #[error("postgres.url is not set for the source, whose database has them")]
+    SourceNeedsDatabase,
+    #[error("{0} is a bare log or an unfinished backup: copy from the data directory instead")]
+    BareLog(String),
     #[error("{}", crate::extract::not_a_log_message(.0))]
     Extract(PathBuf),
     #[error("{0} has backup format {1}: use the newer usher that wrote it")]
@@ -50,6 +71,10 @@ pub enum Error {
     Partitions { actual: u32, other: u32 },
     #[error("the source has keys or webhooks, which would be lost: set postgres.url for the destination")]
     NeedsDatabase,
+    #[error(
+        "a restore pauses sales, and records that in the database: set postgres.url, or add --no-pause if the backup has every record"
+    )]
+    PauseNeedsDatabase,
     #[error(
         "the destination or the --since backup has a different {0}. If the source has lost its key, restore it from a backup with --state-only; otherwise make a full copy to a new file, directory or database"
     )]

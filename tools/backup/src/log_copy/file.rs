@@ -31,6 +31,45 @@ pub(super) struct Manifest {
     /// lack it.
     #[serde(default)]
     pub(super) resume: Option<ResumePoint>,
+    /// Where the next check of the file's older part starts. `None` is its beginning.
+    #[serde(default)]
+    pub(super) checked: Option<Bookmark>,
+    /// Whether the subject keys that this trailer marks as destroyed are gone from all earlier trailers. Releases up to
+    /// 0.9.0 left them there.
+    #[serde(default)]
+    pub(super) is_erased: bool,
+}
+
+impl Manifest {
+    pub(super) fn ensure_supported(&self, path: &Path) -> Result<(), Error> {
+        if self.format > BACKUP_FORMAT {
+            return Err(Error::Newer(path.to_owned(), self.format));
+        }
+        Ok(())
+    }
+}
+
+/// A backup file's newest intact trailer.
+pub(super) struct LastTrailer {
+    pub(super) written_at: Timestamp,
+    pub(super) state: BackupState,
+}
+
+impl LastTrailer {
+    /// Reads the file backwards. Returns `None` on any error too: the caller then scans the whole file, and that scan
+    /// reports the error.
+    pub(super) fn read(path: &Path) -> Option<Self> {
+        let stored = Frames::open(path).ok()?.into_last_append(AUXILIARY_PARTITION).ok()??.records.pop()?;
+        Some(Self { written_at: stored.appended_at, state: parse_trailer(&stored).ok()? })
+    }
+
+    pub(super) fn resume_point(&self) -> Option<&ResumePoint> {
+        self.state.manifest.as_ref()?.resume.as_ref()
+    }
+}
+
+pub(super) fn parse_trailer(stored: &StoredRecord) -> serde_json::Result<BackupState> {
+    serde_json::from_slice(&stored.record.value)
 }
 
 /// The result of scanning a log file to its end.
@@ -57,12 +96,10 @@ impl FileScan {
     pub(super) fn scan(path: &Path, is_live: bool, verified: Option<VerifiedPrefix>) -> Result<Self, Error> {
         let contents =
             Self::read(path, is_live, verified).map_err(|error| Error::File(path.to_owned(), error))?;
-        match contents.manifest() {
-            Some(manifest) if manifest.format > BACKUP_FORMAT => {
-                Err(Error::Newer(path.to_owned(), manifest.format))
-            }
-            _ => Ok(contents),
+        if let Some(manifest) = contents.manifest() {
+            manifest.ensure_supported(path)?;
         }
+        Ok(contents)
     }
 
     pub(super) fn manifest(&self) -> Option<&Manifest> {
@@ -112,8 +149,7 @@ impl FileScan {
         };
 
         found.end = frames.bookmark();
-        let trailer = trailer.map(|stored| serde_json::from_slice(&stored.record.value)).transpose();
-        found.trailer = trailer.map_err(io::Error::other)?;
+        found.trailer = trailer.as_ref().map(parse_trailer).transpose().map_err(io::Error::other)?;
         for (partition, tip) in found.manifest().map(|manifest| manifest.base.clone()).unwrap_or_default() {
             found.partition_starts.insert(partition, tip);
             found.end_offsets.entry(partition).or_insert(tip.end);
@@ -137,7 +173,8 @@ fn describe_damage(frames: &mut Frames, at: u64, later: u64) -> Result<String, F
     Ok(format!("it is damaged at byte {at}, and what follows cannot be used{lost}"))
 }
 
-pub(super) fn append_trailer(log: &EmbeddedLog, state: &BackupState) -> Result<(), Error> {
+/// Appends a trailer with `state`, and returns its record.
+pub(super) fn append_trailer(log: &EmbeddedLog, state: &BackupState) -> Result<Record, Error> {
     let headers = Headers {
         tenure: 0,
         n: u64::MAX,
@@ -150,8 +187,8 @@ pub(super) fn append_trailer(log: &EmbeddedLog, state: &BackupState) -> Result<(
     let value = serde_json::to_vec(state)
         .map_err(|cause| Error::State { location: "the backup".to_owned(), cause: cause.into() })?;
     let record = Record { key: None, value: value.into(), headers };
-    let stored = StoredRecord { offset: 0, appended_at: Timestamp::now(), record };
-    Ok(log
-        .restore(&[Appended { partition: AUXILIARY_PARTITION, records: vec![stored] }])
-        .map_err(CopyError::from)?)
+    let stored = StoredRecord { offset: 0, appended_at: Timestamp::now(), record: record.clone() };
+    log.restore(&[Appended { partition: AUXILIARY_PARTITION, records: vec![stored] }])
+        .map_err(CopyError::from)?;
+    Ok(record)
 }

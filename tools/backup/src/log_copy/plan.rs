@@ -1,11 +1,16 @@
 //! Performs every check that is possible before the first write, so that a refused copy changes nothing.
 
+use std::collections::BTreeSet;
+use std::path::Path;
+
 use usher_config::Config;
+use usher_events::ids::OpeningId;
 use usher_keys::KeyRegister;
 use usher_log::copy::CopyError;
 use usher_log::tally::Tally;
 
-use super::file::{BACKUP_FORMAT, Manifest};
+use super::file::{BACKUP_FORMAT, LastTrailer, Manifest};
+use super::integrity::{self, CheckedPart, Salvage};
 use super::resume::ResumePoint;
 use super::side::{CopyEndpoint, EndOffsets};
 use super::state::BackupState;
@@ -17,6 +22,10 @@ use crate::logs::{Location, LogStorage};
 pub(super) struct CopyPlan {
     pub(super) from: CopyEndpoint,
     pub(super) to: CopyEndpoint,
+    /// Whether the destination's file is written from its beginning.
+    pub(super) is_new_file: bool,
+    /// The part of the destination's backup file that was checked for damage.
+    pub(super) checked: Option<CheckedPart>,
     pub(super) manifest: Manifest,
     /// A summary of the destination's records before the copy.
     pub(super) tally_before_copy: Tally,
@@ -28,25 +37,49 @@ pub(super) struct CopyPlan {
     pub(super) state: BackupState,
     /// Whether the copy must write the webhook outbox in `state` to the destination deployment.
     pub(super) restores_outbox: bool,
+    /// Why keys or webhooks of the source are not in `state`. The backup is written, and then fails with these.
+    pub(super) unread: Vec<Error>,
+    /// The openings whose subject key the source has lost, and only the backup still has.
+    pub(super) lost_keys: BTreeSet<OpeningId>,
 }
 
 impl CopyPlan {
-    pub(super) async fn new(config: &Config, options: &CopyOptions) -> Result<Self, Error> {
+    /// Plans the copy. With `replaces`, the destination is a damaged backup, which a new file will replace.
+    pub(super) async fn new(config: &Config, options: &CopyOptions, replaces: bool) -> Result<Self, Error> {
         let mut from = CopyEndpoint::new(config, &options.from)?;
         let mut to = CopyEndpoint::new(config, &options.to)?;
         let earlier =
             options.since.as_ref().map(|location| CopyEndpoint::new(config, location)).transpose()?;
+        to.ensure_unlocked()?;
 
-        let resume_point = |backup: &CopyEndpoint| if options.verify { None } else { backup.resume_point() };
-        let to_point = resume_point(&to);
-        let earlier_point = earlier.as_ref().and_then(resume_point);
+        let is_new_file = replaces || to.is_missing_or_empty_file();
+        let salvage = to.existing_backup().filter(|_| replaces).map(Salvage::read).transpose()?;
+        let appended_backup = to.existing_backup().filter(|_| !replaces && !options.state_only);
+        let (to_point, checked) = check_backup(appended_backup, options)?;
+        let (earlier_point, _) =
+            check_backup(earlier.as_ref().and_then(CopyEndpoint::existing_backup), options).map_err(
+                |error| match error {
+                    Error::Damaged(damage) => Error::DamagedSince(damage),
+                    error => error,
+                },
+            )?;
+
         let continued = if to.is_missing_or_empty_file() { &earlier_point } else { &to_point };
         // Skip the already copied records only if the source is a live log. A backup as the source is read in full,
         // so that a restore finds any damage.
         let copied = continued.as_ref().filter(|_| from.state_store().is_some());
-        let (mut state, ends) = read_source(&mut from, copied, options.up_to_tear).await?;
+        let (mut state, ends, unread) = read_source(&mut from, copied, options).await?;
 
-        prepare_destination(config, &from, &mut to, to_point).await?;
+        let mut replaced_records = Tally::default();
+        if let Some(Salvage { trailer, tips }) = salvage {
+            to.file.trailer = trailer;
+            to.file.partition_starts = to.file.manifest().map(|old| old.base.clone()).unwrap_or_default();
+            replaced_records.tips = tips;
+            expected_tally(&from, &ends, &to.location, &replaced_records).await?;
+        } else {
+            prepare_destination(config, &from, &mut to, to_point).await?;
+        }
+
         let (since, earlier_keys) = match earlier {
             Some(earlier) => read_since_backup(earlier, earlier_point, &from, &ends).await?,
             None => Default::default(),
@@ -66,6 +99,9 @@ impl CopyPlan {
                 .map_err(|error| explain_mismatch(error, &to.location, &before))?
         };
 
+        // A bare log as the source may lack a whole partition, which the checks so far allow.
+        expected.check_continuous_with(&replaced_records.tips)?;
+
         let counts =
             [expected.partitions, since.partitions, from.partitions(), before.partitions, to.partitions()];
         let partitions = agreed_partition_count(counts)?.unwrap_or(config.log.partitions);
@@ -73,37 +109,76 @@ impl CopyPlan {
             check_format_1_backup_complete(&state, &expected, partitions)?;
         }
 
+        let source_keys = state.openings_with_keys();
         let restores_outbox = merge_state(&mut state, &from, &to, &expected, &earlier_keys, options).await?;
+        let knows_source_keys =
+            from.state_store().is_some() && to.state_store().is_none() && unread.is_empty();
+        let lost_keys =
+            if knows_source_keys { &state.openings_with_keys() - &source_keys } else { BTreeSet::new() };
 
         let base = to.file.partition_starts.clone();
-        let manifest = Manifest { format: BACKUP_FORMAT, partitions, base, resume: None };
+        let manifest = Manifest {
+            format: BACKUP_FORMAT,
+            partitions,
+            base,
+            resume: None,
+            checked: checked.and_then(|part| part.end),
+            is_erased: false,
+        };
         Ok(Self {
             from,
             to,
+            is_new_file,
+            checked,
             manifest,
             tally_before_copy: before,
             expected,
             source_end_offsets: ends,
             state,
             restores_outbox,
+            unread,
+            lost_keys,
         })
     }
 }
 
-/// Returns the source's keys and webhook outbox, and the offsets up to which it is copied.
+/// Checks the due part of the backup file that the copy continues, and returns the point at which to resume it.
+fn check_backup(
+    path: Option<&Path>,
+    options: &CopyOptions,
+) -> Result<(Option<ResumePoint>, Option<CheckedPart>), Error> {
+    let Some(path) = path else { return Ok((None, None)) };
+    let last = LastTrailer::read(path);
+    let checked = integrity::check_before_copy(path, last.as_ref(), options.follow)?;
+    Ok((last.as_ref().and_then(LastTrailer::resume_point).cloned(), Some(checked)))
+}
+
+/// Returns the source's keys and webhook outbox, the offsets up to which it is copied, and why a backup lacks any keys
+/// or webhooks.
 async fn read_source(
     from: &mut CopyEndpoint,
     copied: Option<&ResumePoint>,
-    up_to_tear: bool,
-) -> Result<(BackupState, EndOffsets), Error> {
+    options: &CopyOptions,
+) -> Result<(BackupState, EndOffsets, Vec<Error>), Error> {
     // Read the webhook outbox before the log, because later webhooks can be derived from the log. Read
     // the keys after the log, so that every copied event has its key.
     let mut state = BackupState::default();
-    from.read_state(&mut state, |kind| kind == StateKind::Outbox).await?;
-    from.scan_file(up_to_tear, copied.and_then(ResumePoint::copied_from_source))?;
+    let outbox = from.read_state(&mut state, |kind| kind == StateKind::Outbox).await;
+    from.scan_file(options.up_to_tear, copied.and_then(ResumePoint::copied_from_source))?;
     let ends = from.end_offsets().await?;
-    from.read_state(&mut state, |kind| kind != StateKind::Outbox).await?;
-    Ok((state, ends))
+    let keys = from.read_state(&mut state, |kind| kind != StateKind::Outbox).await;
+
+    // A backup without some keys is better than none, but a deployment must not start without them.
+    if !matches!(options.to, Location::File(_)) {
+        return outbox.and(keys).map(|()| (state, ends, Vec::new()));
+    }
+    // A standby follows without the database on purpose, so that an outage there cannot stop it.
+    let absent = match from.location {
+        _ if options.follow || from.state_store().is_some() || from.file.trailer.is_some() => None,
+        Location::Kafka(_) => Some(Error::SourceNeedsDatabase),
+        _ => (!options.up_to_tear).then(|| Error::BareLog(from.location.to_string())),
+    };
+    Ok((state, ends, [keys.err(), outbox.err(), absent].into_iter().flatten().collect()))
 }
 
 /// Scans the destination's file, or creates its topics.
@@ -113,7 +188,6 @@ async fn prepare_destination(
     to: &mut CopyEndpoint,
     resume_point: Option<ResumePoint>,
 ) -> Result<(), Error> {
-    to.ensure_unlocked()?;
     if !to.is_missing_or_empty_file() {
         // Tolerate damage at the destination's end: it is a write that a crash interrupted, which this
         // run discards.

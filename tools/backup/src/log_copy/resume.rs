@@ -1,15 +1,12 @@
-//! Lets a copy continue a backup file without reading what earlier copies have verified.
+//! Lets a copy continue a backup file without decoding what earlier copies have verified.
 
 use std::collections::BTreeMap;
-use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 use usher_events::time::Timestamp;
 use usher_log::Partition;
-use usher_log::embedded::{AUXILIARY_PARTITION, Bookmark, Frames};
+use usher_log::embedded::Bookmark;
 use usher_log::tally::{PartitionTip, Tally};
-
-use super::state::BackupState;
 
 /// The first part of a log file, which an earlier copy has verified and later copies skip.
 #[derive(Clone, Serialize, Deserialize)]
@@ -35,13 +32,6 @@ impl ResumePoint {
     /// Creates a resume point at the bookmark `end`. `tally` must summarise the backup's records up to that bookmark.
     pub(super) fn new(end: Bookmark, tally: &Tally, source_end: Option<Bookmark>) -> Self {
         Self { verified: VerifiedPrefix { end, tips: tally.tips.clone(), newest: tally.newest }, source_end }
-    }
-
-    /// Reads the resume point from the last trailer of the backup at `path`. Returns `None` on any error too: the
-    /// caller then scans the whole file, and that scan reports the error.
-    pub(super) fn read(path: &Path) -> Option<Self> {
-        let trailer = Frames::open(path).ok()?.into_last_append(AUXILIARY_PARTITION).ok()??.records.pop()?;
-        serde_json::from_slice::<BackupState>(&trailer.record.value).ok()?.manifest?.resume
     }
 
     /// Returns the prefix of the source log file that is already in the backup, or `None` if the source is not a file.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fs::{File, TryLockError};
+use std::path::Path;
 
 use async_trait::async_trait;
 use usher_config::Config;
@@ -13,7 +14,7 @@ use usher_log::tally::Tally;
 
 use super::Error;
 use super::file::FileScan;
-use super::resume::{ResumePoint, VerifiedPrefix};
+use super::resume::VerifiedPrefix;
 use super::state::{BackupState, StateStore};
 use crate::extract;
 use crate::inventory::StateKind;
@@ -57,10 +58,10 @@ impl CopyEndpoint {
         }
     }
 
-    /// Returns the resume point in the last trailer, or `None` if this is not a backup file or it has none.
-    pub(super) fn resume_point(&self) -> Option<ResumePoint> {
+    /// Returns the path if this is a backup file that has contents.
+    pub(super) fn existing_backup(&self) -> Option<&Path> {
         let LogStorage::File(path, None) = &self.storage else { return None };
-        ResumePoint::read(path)
+        (!self.is_missing_or_empty_file()).then_some(path.as_path())
     }
 
     /// Scans a file after its `verified` part, and fails on damage unless `accepts_damage` is set.

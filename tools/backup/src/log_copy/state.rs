@@ -1,6 +1,6 @@
 //! Reads and restores the keys and webhook outbox, which the log cannot rebuild ([`STATE_ITEMS`]).
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::io::ErrorKind;
 use std::path::Path;
@@ -38,7 +38,7 @@ pub(crate) enum StateStore<'a> {
 }
 
 impl StateStore<'_> {
-    fn key_store(self) -> KeyStore {
+    pub(super) fn key_store(self) -> KeyStore {
         match self {
             Self::Directory(dir) => KeyStore::in_directory(dir),
             #[cfg(feature = "servers")]
@@ -85,16 +85,19 @@ pub(super) struct BackupState {
 }
 
 impl BackupState {
-    /// Reads the stored keys or webhook outbox whose kinds are `wanted` into this state.
+    /// Reads the stored keys or webhook outbox whose kinds are `wanted` into this state. Reads as much as it can,
+    /// and then returns the first error.
     pub(super) async fn read(
         &mut self,
         home: StateStore<'_>,
         wanted: impl Fn(StateKind) -> bool,
     ) -> Result<(), Error> {
+        let mut outcome = Ok(());
         for item in STATE_ITEMS.iter().filter(|item| wanted(item.kind)) {
-            self.read_item(home, item).await.map_err(|cause| home.error(item, cause))?;
+            let read = self.read_item(home, item).await;
+            outcome = outcome.and(read.map_err(|cause| home.error(item, cause)));
         }
-        Ok(())
+        outcome
     }
 
     async fn read_item(&mut self, home: StateStore<'_>, item: &StateItem) -> Result<(), BoxError> {
@@ -110,16 +113,24 @@ impl BackupState {
             (StateKind::KeyRegister, _) => self.register = home.key_store().read().await?.unwrap_or_default(),
             (StateKind::SubjectKeys, _) => {
                 let store = home.subject_key_store(item);
+                let mut outcome = Ok(());
                 for opening in store.openings().await? {
-                    if let Some(StoredKey::Key(key)) = store.find(&opening).await? {
-                        self.subjects.insert(opening, Some(STANDARD.encode(key.bytes())));
+                    match store.find(&opening).await {
+                        Ok(Some(StoredKey::Key(key))) => {
+                            self.subjects.insert(opening, Some(STANDARD.encode(key.bytes())));
+                        }
+                        Ok(Some(StoredKey::Destroyed) | None) => {}
+                        // One file says nothing about the others, but each query of a lost database would time out.
+                        Err(error) if matches!(home, StateStore::Directory(_)) => outcome = Err(error),
+                        Err(error) => return Err(error.into()),
                     }
                 }
                 self.subjects.extend(store.destroyed().await?.into_iter().map(|opening| (opening, None)));
+                outcome?;
             }
             (StateKind::Outbox, StateStore::Directory(dir)) => {
                 let file = dir.join(item.file);
-                self.webhooks = file.exists().then(|| EmbeddedOutbox::contents(&file)).transpose()?;
+                self.webhooks = file.try_exists()?.then(|| EmbeddedOutbox::contents(&file)).transpose()?;
             }
             #[cfg(feature = "servers")]
             (StateKind::Outbox, StateStore::Database(database, partitions)) => {
@@ -183,6 +194,21 @@ impl BackupState {
             },
         }
         Ok(())
+    }
+
+    pub(super) fn openings_with_keys(&self) -> BTreeSet<OpeningId> {
+        self.subjects.iter().filter(|(_, key)| key.is_some()).map(|(opening, _)| opening.clone()).collect()
+    }
+
+    /// The openings whose subject key was destroyed on purpose. A key that is merely absent was lost.
+    pub(super) fn destroyed(&self) -> impl Iterator<Item = &OpeningId> {
+        self.subjects.iter().filter(|(_, key)| key.is_none()).map(|(opening, _)| opening)
+    }
+
+    /// Whether the trailers before this one may still contain keys that it marks as destroyed.
+    pub(super) fn has_unerased_keys(&self) -> bool {
+        self.destroyed().next().is_some()
+            && !self.manifest.as_ref().is_some_and(|manifest| manifest.is_erased)
     }
 
     fn generated_signing_keys(&self) -> Vec<(KeyPurpose, PublicKey)> {

@@ -25,7 +25,7 @@ pub(super) fn print_copy_position(copier: &Copier, plan: &CopyPlan) {
     ));
 }
 
-pub(super) fn print_contents(CopyPlan { to, expected, state, .. }: &CopyPlan) {
+pub(super) fn print_contents(CopyPlan { to, checked, expected, state, .. }: &CopyPlan) {
     let width = expected.heads.keys().map(|opening| opening.as_str().len()).fold("opening".len(), usize::max);
     // A copy that continues a backup does not read the earlier records, so it sees only the openings that changed.
     let continues_backup = to.file.read_starts().values().any(|start| start.end > 0);
@@ -53,10 +53,14 @@ pub(super) fn print_contents(CopyPlan { to, expected, state, .. }: &CopyPlan) {
         state.register.revoked().len(),
         state.webhooks.as_ref().map_or(0, |outbox| outbox.messages.len()),
     );
+    if let Some(checked) = checked {
+        text += &format!("checked for damage: {}% of what the file had before\n", checked.percent);
+    }
     terminal::show(&text);
 }
 
-pub(super) fn warn_of_missing_data(CopyPlan { from, to, expected, tally_before_copy, state, .. }: &CopyPlan) {
+pub(super) fn warn_of_missing_data(plan: &CopyPlan) {
+    let CopyPlan { from, to, expected, tally_before_copy, state, .. } = plan;
     if let Some(damage) = &from.file.damage {
         terminal::show(&format!("{} was copied only in part: {damage}\n", from.location));
     }
@@ -68,6 +72,8 @@ pub(super) fn warn_of_missing_data(CopyPlan { from, to, expected, tally_before_c
     }
 
     match (&from.location, &from.file.trailer) {
+        // The copy fails with the reason.
+        _ if !plan.unread.is_empty() => {}
         (Location::Kafka(_), _) if from.state_store().is_none() => warn!(
             "postgres.url is not set for the source: subject keys and undelivered webhooks are not copied"
         ),
@@ -97,6 +103,13 @@ pub(super) fn warn_of_missing_data(CopyPlan { from, to, expected, tally_before_c
     {
         warn!(%opening, "the copy has no subject key for this opening: new claims are refused");
     }
+    for opening in &plan.lost_keys {
+        warn!(
+            %opening,
+            "the source has lost this opening's subject key, and the backup keeps it: restore it with --state-only, \
+             or erase it with `usher subjects destroy`"
+        );
+    }
 
     if matches!(to.location, Location::Kafka(_)) {
         if state.keys.contains_key(DRAW_KEY_FILE) {
@@ -105,7 +118,9 @@ pub(super) fn warn_of_missing_data(CopyPlan { from, to, expected, tally_before_c
                  id `local` (docs/operate/moving.md)"
             );
         }
-        if let Some(sha256) = state.keys.get(OPERATOR_HASH_FILE) {
+        if let Some(sha256) = state.keys.get(OPERATOR_HASH_FILE)
+            && !state.register.revoked().keys().any(|revoked| revoked.to_string() == *sha256)
+        {
             warn!(
                 sha256,
                 "the roles accept the operator key that `serve` generated only if its hash is in auth.keys"

@@ -1,6 +1,7 @@
 //! Reads back what a copy has written.
 
 use usher_log::embedded::Bookmark;
+use usher_log::record::Record;
 use usher_log::tally::Tally;
 
 use super::Error;
@@ -31,6 +32,17 @@ impl Verification {
                 Err(Error::Unverified("the last record of a partition".to_owned()))
             }
             None => Ok(()),
+        }
+    }
+
+    /// Checks that the backup file's last trailer is the one just `written`.
+    pub(super) async fn check_trailer(&mut self, written: &Record) -> Result<(), Error> {
+        self.tally.read(self.reader.source()).await?;
+        match &self.reader {
+            RecordReader::File(file) if file.beside.last().is_some_and(|last| last.record == *written) => {
+                Ok(())
+            }
+            _ => Err(Error::Unverified("the record with the keys and webhooks".to_owned())),
         }
     }
 
