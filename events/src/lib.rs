@@ -35,6 +35,7 @@ pub mod draw;
 pub mod formats;
 pub mod halls;
 pub mod ids;
+pub mod json;
 pub mod ledger;
 pub mod metadata;
 pub mod plan;

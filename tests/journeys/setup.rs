@@ -8,6 +8,7 @@ pub(crate) mod modes;
 pub(crate) mod nginx;
 pub(crate) mod operator;
 pub(crate) mod readme;
+pub(crate) mod refusals;
 pub(crate) mod retired_views;
 pub(crate) mod smoke;
 pub(crate) mod traces;

@@ -1,8 +1,6 @@
 //! Extractors for request bodies and parameters. Invalid input becomes a problem document that names the
 //! field.
 
-mod nulls;
-
 use std::error::Error as _;
 
 use axum::body::Body;
@@ -14,6 +12,7 @@ use bytes::Bytes;
 use http_body_util::{BodyExt, LengthLimitError, Limited};
 use serde::de::DeserializeOwned;
 use usher_events::ids::CommandId;
+use usher_events::json;
 use uuid::Uuid;
 
 use crate::problem::{Problem, ProblemType};
@@ -53,37 +52,13 @@ pub async fn read(body: Body, max: usize) -> Result<Bytes, Problem> {
 
 /// Parses a JSON body. An error names the field and the location. A null in an optional field is treated as
 /// omitted, unless the field's type gives null its own meaning.
-pub fn parse<T: DeserializeOwned>(json: &[u8]) -> Result<T, Problem> {
+pub fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T, Problem> {
     // Some editors begin a file with a byte order mark.
-    let json = json.strip_prefix("\u{feff}".as_bytes()).unwrap_or(json);
-    // Tracking the JSON path for error messages is slower, so do it only after a plain parse has failed.
-    if let Ok(value) = serde_json::from_slice(json) {
-        return Ok(value);
-    }
-    let mut deserializer = serde_json::Deserializer::from_slice(json);
-    let value = match serde_path_to_error::deserialize(&mut deserializer) {
-        Ok(value) => value,
-        Err(error) => {
-            return match serde_json::from_slice(json) {
-                Ok(body) if nulls::is_null_at(&body, error.path()) => {
-                    nulls::deserialize_omitting_nulls(&body).map_err(json_problem)
-                }
-                _ => Err(json_problem(error)),
-            };
-        }
-    };
-    deserializer.end().map_err(|error| Problem::malformed(format!("the body is not JSON: {error}")))?;
-    Ok(value)
-}
-
-fn json_problem(error: serde_path_to_error::Error<serde_json::Error>) -> Problem {
-    let field = error.path().to_string();
-    let error = error.into_inner();
-    if error.is_data() {
-        Problem::invalid(if field == "." { "" } else { &field }, error.to_string())
-    } else {
-        Problem::malformed(format!("the body is not JSON: {error}"))
-    }
+    let body = body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body);
+    json::read(body).map_err(|error| match error.is_malformed {
+        true => Problem::malformed(format!("the body is not JSON: {error}")),
+        false => Problem::invalid(&error.path, error.detail()),
+    })
 }
 
 fn is_json(headers: &HeaderMap) -> bool {
@@ -113,8 +88,8 @@ fn path_problem(rejection: PathRejection) -> Problem {
         return Problem::internal(rejection);
     };
     match rejection.into_kind() {
-        ErrorKind::DeserializeError { key, message, .. } => Problem::malformed(message).with("field", key),
-        ErrorKind::InvalidUtf8InPathParam { key } => Problem::malformed("expected UTF-8").with("field", key),
+        ErrorKind::DeserializeError { key, message, .. } => Problem::malformed(message).field(&key),
+        ErrorKind::InvalidUtf8InPathParam { key } => Problem::malformed("expected UTF-8").field(&key),
         // The route and its handler disagree about the parameters, which is a bug.
         kind @ (ErrorKind::WrongNumberOfParameters { .. } | ErrorKind::UnsupportedType { .. }) => {
             Problem::internal(kind)
@@ -149,7 +124,7 @@ fn query_problem(rejection: &QueryRejection) -> Problem {
     let problem = Problem::malformed(format!("query parameters: {}", error.inner()));
     match error.path().to_string() {
         whole if whole == "." => problem,
-        field => problem.with("field", field),
+        field => problem.field(&field),
     }
 }
 
@@ -163,7 +138,7 @@ impl<S: Send + Sync> FromRequestParts<S> for IdempotencyKey {
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
         let value = parts.headers.get("idempotency-key").ok_or_else(|| {
             Problem::malformed("an `Idempotency-Key` header with a new UUID is required")
-                .with("field", "Idempotency-Key")
+                .field("Idempotency-Key")
         })?;
         // The header's draft standard specifies a quoted string, but most clients omit the quotes.
         let bare = |text: &'_ str| -> Option<Uuid> {

@@ -11,6 +11,7 @@ use axum::http::{HeaderValue, Response, StatusCode, header};
 use axum::response::IntoResponse;
 use serde::Serialize;
 use serde_json::{Map, Value};
+use usher_events::text::{shorten_path, shorten_quotes};
 
 pub use catalog::ProblemType;
 use fields::ProblemFields;
@@ -97,11 +98,17 @@ impl Problem {
         }
     }
 
-    /// Sets the explanation of this occurrence.
+    /// Sets the explanation of this occurrence. Of a long value that it quotes, only the start is kept.
     #[must_use]
     pub fn detail(mut self, detail: impl Into<String>) -> Self {
-        self.detail = detail.into().into();
+        self.detail = shorten_quotes(detail.into()).into();
         self
+    }
+
+    /// Names the invalid field, parameter or header.
+    #[must_use]
+    pub fn field(self, path: &str) -> Self {
+        self.with("field", shorten_path(path))
     }
 
     /// Adds a machine-readable field to the document.
@@ -138,7 +145,7 @@ impl Problem {
 
     /// Creates a 422 problem: `field` has an invalid value.
     pub fn invalid(field: &str, detail: impl Into<String>) -> Self {
-        Self::of(ProblemType::Invalid).detail(detail).with("field", field)
+        Self::of(ProblemType::Invalid).detail(detail).field(field)
     }
 
     /// Creates a 401 problem: the credentials are missing or unknown.
@@ -218,6 +225,14 @@ mod tests {
           ]
         }
         "#);
+    }
+
+    #[test]
+    fn a_problem_has_only_the_start_of_a_long_value_or_field() {
+        let long = "x".repeat(100_000);
+        let problem = Problem::invalid(&format!("titles.{long}"), format!("`{long}` is not a language tag"));
+        let sent = serde_json::to_string(&problem).unwrap();
+        assert!(sent.len() < 1_000 && sent.contains("x…` is not a language tag"), "{sent}");
     }
 
     #[test]

@@ -1,7 +1,9 @@
 //! Decorative shapes in a plan. They are only displayed, so an invalid one is dropped instead of failing the
 //! plan.
 
-use serde::de::IgnoredAny;
+use std::fmt;
+
+use serde::de::{self, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 
 use super::{Point, Size};
@@ -154,9 +156,42 @@ impl<T> MaybeValid<T> {
 pub(super) fn deserialize_valid_areas<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Vec<Area>, D::Error> {
-    let areas =
-        MaybeValid::<Vec<MaybeValid<Area>>>::deserialize(deserializer)?.into_option().unwrap_or_default();
-    Ok(areas.into_iter().filter_map(MaybeValid::into_option).filter(Area::has_valid_text).collect())
+    deserializer.deserialize_any(ValidAreas)
+}
+
+/// Reads one area at a time, because [`MaybeValid`] buffers all of its value. Anything but a list has no areas.
+struct ValidAreas;
+
+macro_rules! visit_as_no_areas {
+    ($($method:ident($($type:ty)?))*) => {$(
+        fn $method<E: de::Error>(self, $(_: $type)?) -> Result<Vec<Area>, E> {
+            Ok(Vec::new())
+        }
+    )*};
+}
+
+impl<'de> Visitor<'de> for ValidAreas {
+    type Value = Vec<Area>;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a list of areas")
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Vec<Area>, A::Error> {
+        let mut areas = Vec::new();
+        while let Some(area) = items.next_element::<MaybeValid<Area>>()? {
+            areas.extend(area.into_option().filter(Area::has_valid_text));
+        }
+        Ok(areas)
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, entries: A) -> Result<Vec<Area>, A::Error> {
+        IgnoredAny.visit_map(entries).map(|_| Vec::new())
+    }
+
+    visit_as_no_areas! {
+        visit_unit() visit_bool(bool) visit_i64(i64) visit_u64(u64) visit_f64(f64) visit_str(&str)
+    }
 }
 
 /// Deserializes a string, or `None` if the value is blank or invalid.
@@ -183,8 +218,9 @@ mod tests {
         });
         assert_eq!(zone(json!([stage])).len(), 1);
         assert_eq!(zone(json!([stage, 7, {"rectangle": "wide"}, {"text": {"text": "\u{1b}[2J"}}])).len(), 1);
-        assert_eq!(zone(json!(null)), []);
-        assert_eq!(zone(json!("none")), []);
+        for no_list in [json!(null), json!("none"), json!(false), json!(-1), json!(1), json!(0.5), stage] {
+            assert_eq!(zone(no_list), []);
+        }
     }
 
     #[test]

@@ -15,6 +15,9 @@ use crate::text;
 const BASE_PLAN_BYTES: usize = 256 * 1024;
 const MAX_BYTES_PER_SEAT: usize = 1_000;
 
+/// The most errors that are listed for one plan. An error takes more memory than the text that causes it.
+pub(super) const MAX_ERRORS: usize = 1_000;
+
 /// A validation error in a plan, with its location.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{path}: {problem}")]
@@ -27,12 +30,12 @@ pub struct PlanError {
 
 impl PlanError {
     pub(crate) fn new(path: impl Into<String>, problem: impl Into<String>) -> Self {
-        Self { path: path.into(), problem: problem.into() }
+        Self { path: text::shorten_path(&path.into()), problem: text::shorten_quotes(problem.into()) }
     }
 
     /// Prefixes the error's path with `path`.
     pub fn within(self, path: &str) -> Self {
-        Self { path: format!("{path}.{}", self.path), ..self }
+        Self { path: text::shorten_path(&format!("{path}.{}", self.path)), ..self }
     }
 }
 
@@ -53,9 +56,8 @@ impl Seating {
         let mut errors = Vec::new();
         // Format a path only on error, because a plan can have many seats.
         let mut check = |text: &str, path: Arguments<'_>| {
-            errors.extend(
-                text::validation_error(text).map(|problem| PlanError::new(path.to_string(), problem)),
-            );
+            let problem = text::validation_error(text).filter(|_| errors.len() < MAX_ERRORS);
+            errors.extend(problem.map(|problem| PlanError::new(path.to_string(), problem)));
         };
         check(&self.name, format_args!("name"));
         for (i, category) in self.categories.iter().enumerate() {
@@ -82,16 +84,19 @@ impl Plan {
         self.errors().next().map_or(Ok(()), Err)
     }
 
-    /// All errors that [`Plan::check`] looks for, in plan order.
+    /// The first 1,000 errors that [`Plan::check`] looks for, in plan order.
     pub fn errors(&self) -> impl Iterator<Item = PlanError> {
         let mut seats = HashSet::new();
         let mut categories = HashSet::new();
         let over_limit = self.seat_count_or_size_error();
-        let category_errors: Vec<_> = self.category_errors(&mut categories).collect();
+        let category_errors: Vec<_> = self.category_errors(&mut categories).take(MAX_ERRORS).collect();
         // Skip the per-seat checks if the plan is empty or too large.
         let (text_errors, seat_errors): (Vec<_>, Vec<_>) = match over_limit {
             Some(_) => Default::default(),
-            None => (self.seating.text_errors(), self.seat_errors(&mut seats, &categories).collect()),
+            None => (
+                self.seating.text_errors(),
+                self.seat_errors(&mut seats, &categories).take(MAX_ERRORS).collect(),
+            ),
         };
         let detail_errors =
             if over_limit.is_some() { Vec::new() } else { self.details.errors(&seats, &categories) };
@@ -101,6 +106,7 @@ impl Plan {
             .chain(category_errors)
             .chain(seat_errors)
             .chain(detail_errors)
+            .take(MAX_ERRORS)
     }
 
     fn seat_count_or_size_error(&self) -> Option<PlanError> {
@@ -156,27 +162,26 @@ impl SeatDetails {
             .chain(self.blocked.keys().map(|seat| ("blocked", seat)))
             .chain(self.opens_at.keys().map(|seat| ("opens_at", seat)));
         let stray = named.filter(|(_, seat)| !seats.contains(seat.as_str()));
-        let mut errors: Vec<PlanError> = stray
-            .map(|(field, seat)| PlanError::new(format!("details.{field}"), format!("no seat `{seat}`")))
-            .collect();
+        let stray = stray
+            .map(|(field, seat)| PlanError::new(format!("details.{field}"), format!("no seat `{seat}`")));
 
         let never = self.opens_at.keys().filter(|seat| self.blocked.contains_key(*seat));
-        errors.extend(never.map(|seat| {
+        let never = never.map(|seat| {
             PlanError::new("details.opens_at", format!("seat `{seat}` is blocked, and so never sold"))
-        }));
-        errors.extend(self.blocked.iter().filter_map(|(seat, reason)| {
+        });
+        let reasons = self.blocked.iter().filter_map(|(seat, reason)| {
             let problem = text::validation_error(reason)?;
             Some(PlanError::new(format!("details.blocked.{seat}"), problem))
-        }));
-        errors.extend(self.opens_at.iter().filter_map(|(seat, at)| {
+        });
+        let times = self.opens_at.iter().filter_map(|(seat, at)| {
             Some(PlanError::new(format!("details.opens_at.{seat}"), at.0.validation_error()?))
-        }));
+        });
 
         let has_seat = |seat: &SeatId| seats.contains(seat.as_str());
         let price_errors =
             self.prices().errors(&Prices::default(), has_seat, |name| categories.contains(name));
-        errors.extend(price_errors.into_iter().map(|fault| fault.within("details")));
-        errors
+        let price_errors = price_errors.into_iter().map(|fault| fault.within("details"));
+        stray.chain(never).chain(reasons).chain(times).chain(price_errors).take(MAX_ERRORS).collect()
     }
 }
 

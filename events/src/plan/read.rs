@@ -1,37 +1,39 @@
 //! Parses a user-supplied plan and reports all of its errors at once.
 
 use serde::de::DeserializeOwned;
-use serde_json::{Map, Value};
 
+use super::check::MAX_ERRORS;
 use super::{Category, Plan, PlanError, Row, Seat, SeatDetails, Seating, Zone};
+use crate::json::{self, Strict, join_path};
 
 impl Plan {
     /// Parses a plan from either bare seating JSON, as the editor exports it, or an object with `seating` and
     /// `details`.
     ///
-    /// Returns every error with its path. The children of a malformed part are still parsed. Cross-references
-    /// are checked only after everything parses.
+    /// Returns the first 1,000 errors with their paths. The children of a malformed part are still parsed.
+    /// Cross-references are checked only after everything parses.
     pub fn read(json: &str) -> Result<Self, Vec<PlanError>> {
         // Some editors start the file with a byte order mark.
-        let value: Value = serde_json::from_str(json.trim_start_matches('\u{feff}'))
+        let json = json.trim_start_matches('\u{feff}');
+        json::check_syntax(json)
             .map_err(|error| vec![PlanError::new(".", format!("this is not JSON: {error}"))])?;
-        let is_wrapped = value.get("seating").is_some();
-        let (seating, details) =
-            if is_wrapped { (&value["seating"], value.get("details")) } else { (&value, None) };
-        let within = |faults: Vec<PlanError>| -> Vec<PlanError> {
-            faults.into_iter().map(|fault| if is_wrapped { fault.within_seating() } else { fault }).collect()
-        };
-        let mut faults = within(seating_errors(seating));
-        let details = details
-            .map_or(Ok(SeatDetails::default()), |details| deserialize_with_error_path(details, "details"));
-        let details = details.map_err(|fault| faults.push(fault)).unwrap_or_default();
-        if !faults.is_empty() {
-            return Err(faults);
+
+        let wrapped = json::member(json, "seating");
+        let within = |fault: PlanError| if wrapped.is_some() { fault.within_seating() } else { fault };
+        let seating = read_seating(wrapped.unwrap_or(json));
+        let details = wrapped.and_then(|_| json::member(json, "details"));
+        let details = details.map_or(Ok(SeatDetails::default()), |details| read_part(details, "details"));
+
+        match (seating, details) {
+            (Ok(seating), Ok(details)) => {
+                let plan = Self::new(seating, details);
+                let faults = Vec::from_iter(plan.errors().map(within));
+                if faults.is_empty() { Ok(plan) } else { Err(faults) }
+            }
+            (seating, details) => {
+                Err(seating.err().into_iter().flatten().map(within).chain(details.err()).collect())
+            }
         }
-        let seating = deserialize_with_error_path::<Seating>(seating, "").map_err(|fault| vec![fault])?;
-        let plan = Self::new(seating, details);
-        let faults: Vec<PlanError> = plan.errors().collect();
-        if faults.is_empty() { Ok(plan) } else { Err(within(faults)) }
     }
 }
 
@@ -46,71 +48,73 @@ impl PlanError {
     }
 }
 
-/// Parses each category, zone, row and seat separately and collects the errors.
-fn seating_errors(seating: &Value) -> Vec<PlanError> {
-    let mut faults = Vec::new();
-    let mut note = |fault: Option<PlanError>| faults.extend(fault);
-    note(error_ignoring_list_items::<Seating>(seating, "", &["zones", "categories"]));
-    for (path, category) in items_with_paths(seating, "", "categories") {
-        note(deserialize_with_error_path::<Category>(category, &path).err());
-    }
-    for (path, zone) in items_with_paths(seating, "", "zones") {
-        note(error_ignoring_list_items::<Zone>(zone, &path, &["rows"]));
-        for (path, row) in items_with_paths(zone, &path, "rows") {
-            note(error_ignoring_list_items::<Row>(row, &path, &["seats"]));
-            for (path, seat) in items_with_paths(row, &path, "seats") {
-                note(deserialize_with_error_path::<Seat>(seat, &path).err());
-            }
-        }
-    }
-    faults
-}
+/// If `seating` has an error, parses each category, zone, row and seat separately to find the others.
+fn read_seating(seating: &str) -> Result<Seating, Vec<PlanError>> {
+    read_part(seating, "").map_err(|first| {
+        let own = error_ignoring_list_items::<Seating>(seating, "", &["zones", "categories"]);
+        let categories = items_with_paths(seating, "", "categories")
+            .filter_map(|(path, category)| read_part::<Category>(category, &path).err());
+        let zones = items_with_paths(seating, "", "zones").flat_map(zone_errors);
 
-/// The items of the array `field` in `value`, each with its path.
-fn items_with_paths<'a>(
-    value: &'a Value,
-    path: &str,
-    field: &str,
-) -> impl Iterator<Item = (String, &'a Value)> {
-    let members = value.get(field).and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default();
-    let path = join_path(path, field);
-    members.iter().enumerate().map(move |(i, member)| (format!("{path}[{i}]"), member))
-}
-
-/// Parses `value` with its `lists` emptied, and returns the error if any. The lists' items are parsed
-/// separately.
-fn error_ignoring_list_items<T: DeserializeOwned>(
-    value: &Value,
-    path: &str,
-    lists: &[&str],
-) -> Option<PlanError> {
-    let Value::Object(fields) = value else { return deserialize_with_error_path::<T>(value, path).err() };
-    let empty = |(field, value): (&String, &Value)| {
-        let apart = lists.contains(&field.as_str()) && value.is_array();
-        (field.clone(), if apart { Value::Array(Vec::new()) } else { value.clone() })
-    };
-    let shell: Map<String, Value> = fields.iter().map(empty).collect();
-    deserialize_with_error_path::<T>(&Value::Object(shell), path).err()
-}
-
-fn deserialize_with_error_path<T: DeserializeOwned>(value: &Value, path: &str) -> Result<T, PlanError> {
-    serde_path_to_error::deserialize(value).map_err(|error| {
-        let within = error.path().to_string();
-        let problem = error.into_inner().to_string();
-        match (path, within.as_str()) {
-            ("", within) => PlanError::new(within, problem),
-            (path, ".") => PlanError::new(path, problem),
-            (path, within) => PlanError::new(join_path(path, within), problem),
-        }
+        let faults = Vec::from_iter(own.into_iter().chain(categories).chain(zones).take(MAX_ERRORS));
+        if faults.is_empty() { vec![first] } else { faults }
     })
 }
 
-fn join_path(path: &str, field: &str) -> String {
-    if path.is_empty() { field.to_owned() } else { format!("{path}.{field}") }
+fn zone_errors((path, zone): (String, &str)) -> impl Iterator<Item = PlanError> {
+    let own = error_ignoring_list_items::<Zone>(zone, &path, &["rows"]);
+    own.into_iter().chain(items_with_paths(zone, &path, "rows").flat_map(row_errors))
+}
+
+fn row_errors((path, row): (String, &str)) -> impl Iterator<Item = PlanError> {
+    let own = error_ignoring_list_items::<Row>(row, &path, &["seats"]);
+    let seats = items_with_paths(row, &path, "seats");
+    own.into_iter().chain(seats.filter_map(|(path, seat)| read_part::<Seat>(seat, &path).err()))
+}
+
+/// The items of the array `field` in `part`, each with its path.
+fn items_with_paths<'a>(
+    part: &'a str,
+    path: &str,
+    field: &str,
+) -> impl Iterator<Item = (String, &'a str)> + use<'a> {
+    let items = json::items(json::member(part, field).unwrap_or_default());
+    let path = join_path(path, field);
+    items.enumerate().map(move |(i, item)| (format!("{path}[{i}]"), item))
+}
+
+/// Parses `part` with its `lists` emptied, and returns the error if any. The lists' items are parsed
+/// separately.
+fn error_ignoring_list_items<T: DeserializeOwned>(
+    part: &str,
+    path: &str,
+    lists: &[&str],
+) -> Option<PlanError> {
+    let mut shell = String::new();
+    let mut rest = part;
+    for (field, value) in json::members(part) {
+        if lists.contains(&field.as_str()) && value.starts_with('[') {
+            let start = value.as_ptr().addr() - rest.as_ptr().addr();
+            shell.extend([&rest[..start], "[]"]);
+            rest = &rest[start + value.len()..];
+        }
+    }
+    shell.push_str(rest);
+    read_part::<T>(&shell, path).err()
+}
+
+/// The error has no line and column, because they would count from the start of `part`.
+fn read_part<T: DeserializeOwned>(part: &str, path: &str) -> Result<T, PlanError> {
+    json::read(part.as_bytes()).map(|Strict(value)| value).map_err(|error| {
+        let path = join_path(path, &error.path);
+        PlanError::new(if path.is_empty() { "." } else { &path }, error.problem)
+    })
 }
 
 #[cfg(test)]
 mod tests {
+    use serde_json::Value;
+
     use super::*;
 
     fn read_errors(json: &Value) -> Vec<String> {
@@ -179,6 +183,29 @@ mod tests {
             let faults = Plan::read(text).expect_err("the input must be rejected");
             assert_eq!(faults.len(), 1, "{faults:?}");
             assert!(faults[0].to_string().starts_with(start), "{}", faults[0]);
+        }
+    }
+
+    #[test]
+    fn a_syntax_error_is_named_with_its_line_and_column_also_in_an_ignored_field() {
+        let faults = Plan::read("{\"name\": 1,\n\"uuid\": [1,]}").unwrap_err();
+        assert_eq!(faults, [PlanError::new(".", "this is not JSON: trailing comma at line 2 column 12")]);
+    }
+
+    #[test]
+    fn only_the_first_errors_are_listed() {
+        for seat in [serde_json::json!({}), seat_json("A1")] {
+            assert_eq!(read_errors(&seating_json(&vec![seat; 2 * MAX_ERRORS])).len(), MAX_ERRORS);
+        }
+    }
+
+    #[test]
+    fn an_error_quotes_only_the_start_of_a_long_value() {
+        let long = "x".repeat(10_000);
+        let unknown_category = serde_json::json!({"seat_guid": "A1", "category": long});
+        for seat in [long.as_str().into(), unknown_category] {
+            let errors = read_errors(&seating_json(&[seat]));
+            assert!(errors[0].len() < 400 && errors[0].contains("xxx…"), "{}", errors[0]);
         }
     }
 

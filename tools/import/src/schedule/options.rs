@@ -1,5 +1,6 @@
 //! The options of a schedule import, for the command line and the API.
 
+use serde::de::{Error as _, Unexpected};
 use serde::{Deserialize, Deserializer};
 
 use super::{Programme, ScheduleError};
@@ -193,8 +194,16 @@ impl ScheduleOptions {
 
 /// Also accepts the string `"true"`, because a candidate's `value` is always a string.
 fn deserialize_switch<'de, D: Deserializer<'de>>(deserializer: D) -> Result<bool, D::Error> {
-    match serde_json::Value::deserialize(deserializer)? {
-        value if value == "true" => Ok(true),
-        value => bool::deserialize(value).map_err(serde::de::Error::custom),
+    #[derive(Deserialize)]
+    #[serde(untagged, expecting = "expected a boolean")]
+    enum Switch {
+        Boolean(bool),
+        Text(String),
+    }
+
+    match Switch::deserialize(deserializer)? {
+        Switch::Boolean(is_on) => Ok(is_on),
+        Switch::Text(text) if text == "true" => Ok(true),
+        Switch::Text(text) => Err(D::Error::invalid_type(Unexpected::Str(&text), &"a boolean")),
     }
 }
