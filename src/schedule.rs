@@ -19,6 +19,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
+use usher_events::json;
 use usher_events::time::Timestamp;
 use usher_events::venues::name_key;
 use usher_import::schedule::blocks::BlockChoice;
@@ -36,6 +37,8 @@ use self::reprice::RepriceArgs;
 
 /// A larger draft is written without indentation, because a request to publish it may have at most 16 MiB.
 const MAX_INDENTED_DRAFT_BYTES: usize = 15 * 1024 * 1024;
+/// Far more than a policy or a time needs. It bounds their memory as a `Value`.
+const MAX_DRAFT_FIELD_BYTES: usize = 256 * 1024;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum ScheduleCommand {
@@ -231,12 +234,11 @@ fn file_error(file: &Path, cause: impl std::fmt::Display) -> CommandError {
     CommandError::File(file.to_owned(), cause.to_string())
 }
 
-fn read_draft(file: &Path) -> Result<(Value, OpeningContent), CommandError> {
+fn read_draft(file: &Path) -> Result<(String, OpeningContent), CommandError> {
     let bytes = read_bounded(file, MAX_FILE_BYTES).map_err(|cause| file_error(file, cause))?;
     let text = text_file::decode(&bytes).map_err(|cause| file_error(file, cause))?;
-    let draft: Value = serde_json::from_str(&text).map_err(|cause| file_error(file, cause))?;
-    let content = OpeningContent::from_draft(&draft).map_err(|cause| file_error(file, cause))?;
-    Ok((draft, content))
+    let content = OpeningContent::from_draft(&text).map_err(|cause| file_error(file, cause))?;
+    Ok((text, content))
 }
 
 async fn write_templates(key: SecretString, args: &TemplateArgs) -> Result<String, CommandError> {
@@ -275,8 +277,17 @@ async fn import_into_draft(
         return Err(file_error(file, "--apply rewrites the draft: give a regular file"));
     }
 
-    let (mut draft, content) = read_draft(file)?;
-    let mut context = ImportContext { closes_at: timestamp(&draft["closes_at"]), ..ImportContext::default() };
+    // The whole draft takes many times its size as a `Value`, so it becomes one only to be rewritten.
+    let (text, content) = read_draft(file)?;
+    let field = |name| match json::member(&text, name).unwrap_or("null") {
+        value if value.len() > MAX_DRAFT_FIELD_BYTES => {
+            Err(file_error(file, format!("{name}: expected at most {MAX_DRAFT_FIELD_BYTES} bytes")))
+        }
+        value => serde_json::from_str::<Value>(value).map_err(|cause| file_error(file, cause)),
+    };
+    let mut policy = field("policy")?;
+    let mut context =
+        ImportContext { closes_at: timestamp(&field("closes_at")?), ..ImportContext::default() };
     let api = args.opening.url.as_ref().map(|url| Api::new(url, key)).transpose()?;
     let venues = match &api {
         Some(api) => api.venues().await,
@@ -291,10 +302,10 @@ async fn import_into_draft(
         context.earlier =
             Some(api.earlier_opening(earlier, api.halls(earlier).await?, args.blocked_seats).await?);
         context.region.clone_from(&args.region);
-        draft["policy"] = inherited_policy(api, earlier, &draft["policy"]).await?;
+        policy = inherited_policy(api, earlier, &policy).await?;
     }
-    if let Some(api) = api.as_ref().filter(|_| draft["policy"].is_null()) {
-        draft["policy"] = api.default_policy().await?;
+    if let Some(api) = api.as_ref().filter(|_| policy.is_null()) {
+        policy = api.default_policy().await?;
     }
 
     let mut prepared = context.prepare(content, ImportTarget::Draft, &args.files, Timestamp::now())?;
@@ -317,6 +328,10 @@ async fn import_into_draft(
 
     let output = output(&planned, args);
     if args.apply && (!planned.is_empty() || args.region.is_some()) {
+        let mut draft: Value = serde_json::from_str(&text).map_err(|cause| file_error(file, cause))?;
+        if !policy.is_null() {
+            draft["policy"] = policy;
+        }
         planned.import.apply_to_draft(&mut draft)?;
         fill_regions(&mut draft, args.region.as_ref(), &venues);
         replace_file(file, &draft_text(&draft)).map_err(|cause| file_error(file, cause))?;

@@ -3,9 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
-use serde_json::{Map, Value, json};
+use serde::Deserialize;
+use serde_json::{Map, Value};
 use usher_events::halls::HallFacts;
-use usher_events::plan::Plan;
+use usher_events::json::{self, Strict};
+use usher_events::plan::{Plan, SeatDetails, Seating};
 use usher_events::time::Timestamp;
 use usher_halls::StatedHall;
 
@@ -34,7 +36,13 @@ pub enum ScheduleError {
     #[error("{0}")]
     Invalid(String),
     #[error("expected an opening's JSON with `plans`, `details` and `showings`: {0}")]
-    Json(#[from] serde_json::Error),
+    Draft(String),
+}
+
+impl From<serde_json::Error> for ScheduleError {
+    fn from(error: serde_json::Error) -> Self {
+        Self::Draft(error.to_string())
+    }
 }
 
 impl ScheduleError {
@@ -290,25 +298,34 @@ impl<'a> PreparedImport<'a> {
     }
 }
 
+/// The parts of a draft that an import reads. The server checks the rest.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Draft {
+    plans: BTreeMap<String, Strict<Seating>>,
+    details: BTreeMap<String, SeatDetails>,
+    showings: Vec<ScheduledShowing>,
+    rehearsal: bool,
+    halls: HallFacts,
+}
+
 impl OpeningContent {
     /// Reads the body of `PUT /v1/openings/{opening}`.
-    pub fn from_draft(draft: &Value) -> Result<Self, ScheduleError> {
-        let draft: Map<String, Value> = serde_json::from_value(draft.clone())?;
-        let part = |name: &str, empty: Value| draft.get(name).cloned().unwrap_or(empty);
-        let seatings: Map<String, Value> = serde_json::from_value(part("plans", json!({})))?;
-        let details = part("details", json!({}));
-        let mut plans = BTreeMap::new();
-        for (name, seating) in seatings {
-            let plan = json!({"seating": seating, "details": details.get(&name).unwrap_or(&json!({}))});
-            plans.insert(name, serde_json::from_value(plan)?);
+    pub fn from_draft(draft: &str) -> Result<Self, ScheduleError> {
+        json::check_syntax(draft).map_err(|error| ScheduleError::Invalid(error.to_string()))?;
+        // Serde would also read a struct from an array.
+        if !draft.trim_start().starts_with('{') {
+            return Err(ScheduleError::Draft("this is not an object".to_owned()));
         }
-        Ok(Self {
-            plans,
-            showings: serde_json::from_value(part("showings", json!([])))?,
-            sold: BTreeMap::new(),
-            rehearsal: draft.get("rehearsal") == Some(&Value::Bool(true)),
-            facts: serde_json::from_value::<Option<_>>(part("halls", Value::Null))?.unwrap_or_default(),
-        })
+
+        let Draft { plans, mut details, showings, rehearsal, halls } =
+            json::read(draft.as_bytes()).map_err(|error| ScheduleError::Draft(error.to_string()))?;
+        let with_details = |(name, Strict(seating)): (String, _)| {
+            let details = details.remove(&name).unwrap_or_default();
+            (name, Plan { seating, details })
+        };
+        let plans = plans.into_iter().map(with_details).collect();
+        Ok(Self { plans, showings, sold: BTreeMap::new(), rehearsal, facts: halls })
     }
 
     /// Returns the names of the plans that the showings use.

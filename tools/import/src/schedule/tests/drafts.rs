@@ -14,7 +14,7 @@ pub(super) struct Arguments {
 }
 
 pub(super) fn earlier_opening(draft: &Value) -> EarlierOpening {
-    let content = || OpeningContent::from_draft(draft).unwrap();
+    let content = || OpeningContent::from_draft(&draft.to_string()).unwrap();
     let halls = prepared_halls::PreparedHalls::draft(content(), now()).programme.halls;
     let stated = halls.into_iter().filter_map(|hall| hall.stated).collect();
     EarlierOpening { id: "first".to_owned(), content: content(), stated, blocked_seats: BlockChoice::Keep }
@@ -43,7 +43,7 @@ fn import(draft: &mut Value, earlier: Option<&Value>, days: &[u8], price: u64, p
     let files = Arguments::parse_from(arguments).files;
 
     let context = ImportContext { earlier: earlier.map(earlier_opening), ..ImportContext::default() };
-    let content = OpeningContent::from_draft(draft).unwrap();
+    let content = OpeningContent::from_draft(&draft.to_string()).unwrap();
     let prepared = context.prepare(content, ImportTarget::Draft, &files, now()).unwrap();
     prepared.plan(Vec::new()).unwrap().import.apply_to_draft(draft).unwrap();
 }
@@ -101,4 +101,20 @@ fn a_rehearsal_and_a_shared_hall_survive_an_import() {
     import(&mut draft, None, &[1, 2], 9_000, "--one-off-prices");
     assert_eq!(own_prices(&draft), [Some(9_000); 2]);
     assert_eq!(json!([draft["rehearsal"], draft["showings"][0]["shares_hall"]]), json!([true, true]));
+}
+
+#[test]
+fn an_error_in_a_draft_has_its_path_line_and_column() {
+    for (draft, expected) in [
+        (
+            "{\"halls\": null,\n\"showings\": [{\"showing\": 7}]}",
+            "showings[0].showing: invalid type: integer `7`",
+        ),
+        ("{\"plans\": {\"a\":\n{\"size\": null}}}", "plans.a.size: invalid type: null"),
+        ("{\"title\":\n[1,]}", "trailing comma"),
+    ] {
+        let message = OpeningContent::from_draft(draft).unwrap_err().to_string();
+        assert!(message.contains(expected) && message.contains(" at line 2 column "), "{message}");
+    }
+    assert!(OpeningContent::from_draft("[]").unwrap_err().to_string().ends_with("this is not an object"));
 }

@@ -45,7 +45,7 @@ fn import(
     .files;
 
     let context = ImportContext { earlier: earlier.map(earlier_opening), ..ImportContext::default() };
-    let content = OpeningContent::from_draft(&draft).unwrap();
+    let content = OpeningContent::from_draft(&draft.to_string()).unwrap();
     let planned =
         context.prepare(content, ImportTarget::Draft, &files, now()).and_then(|it| it.plan(Vec::new()));
     planned.map_err(|error| error.to_string())?.import.apply_to_draft(&mut draft).unwrap();
@@ -58,7 +58,7 @@ fn first_week(halls: &[&str], table: &str, flags: &str) -> Result<Value, String>
 
 /// Returns what `seat` costs in each showing, or `None` where the ticket type is not sold.
 fn fares(draft: &Value, seat: &str, ticket_type: &str) -> Vec<Option<u64>> {
-    let OpeningContent { plans, showings, .. } = OpeningContent::from_draft(draft).unwrap();
+    let OpeningContent { plans, showings, .. } = OpeningContent::from_draft(&draft.to_string()).unwrap();
     let category = if seat.starts_with('A') { "Standard" } else { "Prime" };
     Vec::from_iter(showings.iter().map(|it| {
         let plan = plans[&it.plan].details.prices();

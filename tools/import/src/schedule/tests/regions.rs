@@ -29,7 +29,7 @@ fn import(draft: &mut Value, earlier: Option<&Value>, halls: &[&str], day: &str,
         region: Some(region.to_owned()),
         ..ImportContext::default()
     };
-    let content = OpeningContent::from_draft(draft).unwrap();
+    let content = OpeningContent::from_draft(&draft.to_string()).unwrap();
     let prepared = context.prepare(content, ImportTarget::Draft, &files, now()).unwrap();
     let planned = prepared.plan(Vec::new()).unwrap();
     assert_eq!(planned.warnings, [""; 0], "--strict must accept the import");
@@ -47,7 +47,7 @@ fn next_week(halls: &[&str], region: &str) -> (Vec<String>, String) {
 
     let mut second = json!({});
     let preview = import(&mut second, Some(&first), halls, "2027-03-08", region);
-    let showings = OpeningContent::from_draft(&second).unwrap().showings.into_iter();
+    let showings = OpeningContent::from_draft(&second.to_string()).unwrap().showings.into_iter();
     let places =
         showings.map(|it| format!("{} in {}", it.venue.unwrap(), it.region.as_deref().unwrap_or("none")));
     (Vec::from_iter(BTreeSet::from_iter(places)), preview)
