@@ -113,7 +113,7 @@ struct BestSeatsBody {
             as `rule`, and the `alternative`; `sale-over` if sales for the showing have ended (`until`); \
             `no-such-choice` if no best seats match, with `free` and a relaxation that would succeed (`would_do`); \
             `too-many-seats`; `too-late-to-hold` after the visit's deadline (`until`), when it continues only for \
-            its existing holds; `too-many-choices`; `id-in-use`; `wrong-state`; `visitors-first`"),
+            its existing holds; `too-many-choices`; `id-in-use`; `wrong-state`; `visitors-first`; `sales-paused`"),
         (status = 410, description = "Problem `gone`: the visit has ended"),
         (status = 422, description = "Problem `unknown-seats` lists the seats; `id-reused`")
     )
@@ -195,7 +195,7 @@ struct SwapBody {
         (status = 404, description = "Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold)"),
         (status = 409, description = "Problem `seats-taken`, `place-rule`, `too-many-seats` or `too-many-choices` \
             as for a new hold; `sale-over`; `payment-under-way`: a payment is in progress; `hold-over`; \
-            `hold-booked`; `id-in-use`; `wrong-state`; `visitors-first`"),
+            `hold-booked`; `id-in-use`; `wrong-state`; `visitors-first`; `sales-paused`"),
         (status = 410, description = "Problem `gone`: the visit has ended"),
         (status = 422, description = "Problem `unknown-seats` lists the seats; `id-reused`")
     )

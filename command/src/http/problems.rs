@@ -46,7 +46,7 @@ pub(super) fn from_refusal(refusal: &Refusal) -> Problem {
             problem.with("showing", showing).with("until", until.to_rfc3339())
         }
         Refusal::UnknownSeats { showing, seats } => problem.with("showing", showing).with("seats", seats),
-        Refusal::Invalid { field, .. } => problem.with("field", field),
+        Refusal::Invalid { field, .. } => problem.field(&field),
         Refusal::WrongState { state } => problem.with("state", state),
         Refusal::AlreadyServed { state } => problem.with("state", state),
         Refusal::Full { max_tickets } | Refusal::TooManyTickets { max_tickets } => {
@@ -124,6 +124,7 @@ pub(super) fn from_refusal(refusal: &Refusal) -> Problem {
         | Refusal::SourceBlocked
         | Refusal::UnknownSource
         | Refusal::InsideElsewhere
+        | Refusal::SalesPaused
         | Refusal::MerchantConfirms
         // Only the routes that know the caller list the overlaps.
         | Refusal::Overlap { .. }
@@ -195,6 +196,7 @@ fn problem_type(refusal: &Refusal) -> ProblemType {
         Refusal::HoldBooked { .. } => ProblemType::HoldBooked,
         Refusal::NoMoreExtensions { .. } => ProblemType::NoMoreExtensions,
         Refusal::VisitorsFirst { .. } => ProblemType::VisitorsFirst,
+        Refusal::SalesPaused => ProblemType::SalesPaused,
         Refusal::MerchantConfirms => ProblemType::MerchantConfirms,
         Refusal::MerchantCancels { .. } => ProblemType::MerchantCancels,
         Refusal::TooLarge { .. } => ProblemType::TooLarge,

@@ -189,6 +189,8 @@ pub enum Refusal {
         }
     )]
     VisitorsFirst { reason: &'static str },
+    #[error("sales are paused after a restore; retry when the operator has resumed them")]
+    SalesPaused,
     #[error("payments of this opening are confirmed by the merchant")]
     MerchantConfirms,
     #[error("visitors cannot cancel this booking now; the merchant can")]
@@ -274,6 +276,7 @@ impl Refusal {
             Self::HoldBooked { .. } => "hold-booked",
             Self::NoMoreExtensions { .. } => "no-more-extensions",
             Self::VisitorsFirst { .. } => "visitors-first",
+            Self::SalesPaused => "sales-paused",
             Self::MerchantConfirms => "merchant-confirms",
             Self::MerchantCancels { .. } => "merchant-cancels",
             Self::TooLarge { .. } => "too-large",

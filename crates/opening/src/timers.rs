@@ -48,6 +48,17 @@ impl Opening {
         self.timer_due_times(now).filter_map(|(_, at)| at).min()
     }
 
+    /// Like [`Self::next_due`], for a writer that withholds automatic admissions.
+    pub fn next_due_without_admissions(&self, now: Timestamp) -> Option<Timestamp> {
+        let others = self.timer_due_times(now).filter(|(timer, _)| *timer != TimerKind::AdmitNext);
+        others.filter_map(|(_, at)| at).min()
+    }
+
+    /// Whether the opening sells seats, unlike a waiting room in front of another site.
+    pub fn has_showings(&self) -> bool {
+        !self.inventory.is_empty()
+    }
+
     /// The first timer that is due at `now`, if one is.
     pub fn due(&self, now: Timestamp) -> Option<DueTimer> {
         let (timer, _) = self.timer_due_times(now).find(|(_, at)| at.is_some_and(|at| at <= now))?;
