@@ -10,12 +10,15 @@ impl Opening {
     /// Applies an event. After an error the opening may be partly updated, and must be discarded.
     pub fn fold(&mut self, envelope: &EventEnvelope) -> Result<(), ApplyError> {
         self.commands.record(envelope, &self.queue);
+        self.inventory.drop_ended_sales(envelope.event.at());
         self.end_expired_skips(envelope.event.at());
+        self.postpone_archiving(&envelope.event);
 
         envelope.event.parts().try_for_each(|event| self.dispatch_event(&event, envelope))?;
 
         let changes = self.inventory.take_changes();
         self.update_halls(&envelope.event, &changes);
+        self.lookups.apply(&envelope.event);
         self.update_offers(&envelope.event);
         self.returns.update_pending(
             envelope.event.at(),

@@ -4,6 +4,7 @@ mod alternative;
 mod availability;
 mod block_reasons;
 mod blocking;
+mod delayed;
 mod fares;
 mod freed;
 mod hall;
@@ -28,7 +29,8 @@ pub use self::alternative::Alternative;
 use self::availability::AvailableShowings;
 use self::block_reasons::BlockReasons;
 pub(crate) use self::block_reasons::UnusableSeat;
-pub(crate) use self::blocking::SaleStart;
+use self::delayed::DelayedSeats;
+pub(crate) use self::delayed::SaleStart;
 use self::freed::FreedSeats;
 pub use self::hall::{Hall, NamedSeats};
 pub(crate) use self::reseating::Reseating;
@@ -47,9 +49,7 @@ pub(crate) struct Inventory {
     #[serde(skip)]
     available: AvailableShowings,
     freed: FreedSeats,
-    /// Blocked seats that go on sale at a set time.
-    #[serde(with = "crate::as_pairs")]
-    sold_later: BTreeMap<SaleStart, Vec<SeatIndex>>,
+    sold_later: DelayedSeats,
     #[serde(with = "crate::as_pairs")]
     block_reasons: BlockReasons,
     #[serde(skip)]
@@ -104,11 +104,6 @@ impl Inventory {
     /// The number of seats in all showings.
     pub(crate) fn seat_count(&self) -> usize {
         self.showings.iter().map(|seats| seats.states.len()).sum()
-    }
-
-    /// When the last showing starts.
-    pub(crate) fn last_showing_start(&self) -> Option<Timestamp> {
-        self.showings.iter().map(|seats| seats.showing.starts_at).max()
     }
 
     pub(crate) fn find(&self, showing: &ShowingId) -> Option<ShowingIndex> {

@@ -24,6 +24,7 @@ mod holds;
 mod indexes;
 mod inventory;
 mod joining;
+mod lookups;
 mod occupancy;
 mod queue;
 mod refusal;
@@ -70,15 +71,16 @@ use hall_facts::StatedHalls;
 use holds::{Customers, Holds, Selection};
 use inventory::Inventory;
 use joining::Subjects;
+use lookups::{LazyLookups, Lookups};
 use occupancy::HallCalendar;
 use sales::{PaymentReport, Settlements};
 use schedule::Lifecycle;
 use showings::ReturnedSeats;
-use venue_waits::{Calls, VenueQueues};
+use venue_waits::{Calls, Offers, VenueQueues};
 
 /// Snapshot version. Increment it when `fold` or the serialised layout changes. Snapshots of other versions are
 /// ignored.
-pub const VERSION: u32 = 12;
+pub const VERSION: u32 = 13;
 
 /// The maximum number of items, such as tickets or seats, that one event lists.
 pub const MAX_MEMBERS: usize = 4_096;
@@ -152,6 +154,7 @@ pub struct Opening {
     admissions: Admissions,
     visits: Visits,
     venue_queues: VenueQueues,
+    offers: Offers,
     calls: Calls,
     inventory: Inventory,
     calendar: HallCalendar,
@@ -162,6 +165,8 @@ pub struct Opening {
     bookings: Bookings,
     settlements: Settlements,
     commands: AcceptedCommands,
+    #[serde(skip)]
+    lookups: LazyLookups,
 }
 
 impl Opening {
@@ -188,6 +193,10 @@ impl Opening {
     /// How the gate in front of a site treats this opening.
     pub fn gate(&self) -> GateFlags {
         self.lifecycle.gate()
+    }
+
+    fn lookups(&self) -> &Lookups {
+        self.lookups.get(&self.inventory, &self.calendar, &self.policy)
     }
 
     /// Decides `request`, which yields an event, no change or a refusal.

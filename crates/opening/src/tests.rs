@@ -19,6 +19,7 @@ mod holds;
 mod house;
 mod ids;
 mod joining;
+mod lookups;
 mod overlaps;
 mod phases;
 mod presence;

@@ -5,18 +5,20 @@
 
 mod calling;
 mod calls;
+mod offers;
 mod queues;
 
 use serde::Serialize;
 use usher_events::event::{
     CallOutcome, CallsEnded, Event, Party, TicketState, VenueWaitStarted, VenueWaitStopped,
 };
-use usher_events::halls::PlaceKey;
 use usher_events::ids::{ShowingId, Ticket};
 use usher_events::time::Timestamp;
 use usher_events::venues::{name_key, showings_in};
 
 pub(crate) use self::calls::Calls;
+pub(crate) use self::offers::Offers;
+use self::offers::{Room, SurveyId};
 use self::queues::Terms;
 pub(crate) use self::queues::VenueQueues;
 use crate::choosing::MAX_BEST_SEATS;
@@ -105,7 +107,7 @@ impl Opening {
         party: Party,
     ) -> Result<Decision, Refusal> {
         let declined = self.decline(now, ticket)?;
-        let Some(venue) = self.venue_named(venue).or_else(|| self.venue_renamed_to(venue)) else {
+        let Some(venue) = self.venue_named(venue).or_else(|| self.lookups().venue_renamed_to(venue)) else {
             return Ok(declined);
         };
 
@@ -130,12 +132,6 @@ impl Opening {
         Ok(Decision::Accepted(VenueWaitStarted { at: now, ticket, number, venue, party }.into()))
     }
 
-    fn venue_renamed_to(&self, name: &str) -> Option<&str> {
-        let key = PlaceKey::new(Some(name), None);
-        let (_, renamed) = self.hall_summary().names().aliases().find(|(alias, _)| *alias == key)?;
-        self.venue_named(renamed.venue.as_deref()?)
-    }
-
     /// Returns a visitor who waits for a venue to the ordinary queue.
     pub(crate) fn stop_waiting(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
         let entry = self.queue.require(&ticket)?;
@@ -158,14 +154,25 @@ impl Opening {
         Some(Decision::Accepted(CallsEnded { at: now, calls }.into()))
     }
 
-    /// The showings at a venue in which `party` could hold seats now.
-    fn showings_with_room(&self, venue_key: &str, party: Party, now: Timestamp) -> Vec<ShowingIndex> {
-        let has_room = |at: &ShowingIndex| {
-            let demand = self.demand_of_calls(*at, now).with(party);
-            self.inventory.is_on_sale(*at, now, &self.policy)
-                && self.inventory.supply(*at, now, &self.policy).covers(demand)
-        };
-        self.calendar.showings_at(venue_key).filter(has_room).collect()
+    /// Whether `party` could hold seats in a showing now.
+    fn room_in(&self, at: ShowingIndex, party: Party, now: Timestamp) -> Room {
+        let demand = self.demand_of_calls(at, now).with(party);
+        let is_enough = self.inventory.is_on_sale(at, now, &self.policy)
+            && self.inventory.supply(at, now, &self.policy).covers(demand);
+
+        // The calls that a showing is about to make depend on the time, and on who waits.
+        Room { showing: at, is_enough, is_unstable: self.calls.is_calling(at) }
+    }
+
+    /// When the sale of one of `showings` next ends, or its wheelchair spaces go on general sale.
+    fn next_deadline(&self, showings: &[ShowingIndex], now: Timestamp) -> Timestamp {
+        let deadlines = showings.iter().map(|at| self.inventory.showing(*at)).flat_map(|it| {
+            [
+                Some(self.policy.sold_until(it.starts_at, it.ends_at)),
+                self.policy.wheelchair_until(it.starts_at),
+            ]
+        });
+        deadlines.flatten().filter(|deadline| *deadline > now).min().unwrap_or(Timestamp::MAX)
     }
 
     // --- applying events ---
@@ -173,29 +180,45 @@ impl Opening {
     pub(crate) fn apply_wait_started(&mut self, event: &VenueWaitStarted) -> Result<(), ApplyError> {
         let VenueWaitStarted { at, ticket, number, ref venue, party } = *event;
         let venue_key = name_key(venue);
-        let with_room = self.showings_with_room(&venue_key, party, at).into_iter();
-        let passed_up = with_room.map(|showing| self.venue_queues.pass_up(showing, party)).collect();
+        let survey = self.survey_venue(&venue_key, party, at);
         let last_declined_gain = match self.calls.get(number) {
             Some(_) => self.calls.gain_count(),
             None => self.venue_queues.terms(number).map_or(0, |terms| terms.last_declined_gain),
         };
 
         self.end_call_and_report(number, CallOutcome::Changed);
-        let terms = Terms { venue: venue.clone(), venue_key, party, passed_up, last_declined_gain };
+        let terms = Terms { venue: venue.clone(), venue_key, party, survey, last_declined_gain };
         self.venue_queues.start(number, terms);
         self.visits.apply_ended(&ticket);
         self.queue.apply_waits_for_venue(&ticket, at)
+    }
+
+    /// Records in which showings at a venue `party` could hold seats now.
+    fn survey_venue(&mut self, venue_key: &str, party: Party, now: Timestamp) -> SurveyId {
+        let (showings, valid_until) = self.offers.to_check(venue_key, party, now).unwrap_or_else(|| {
+            let all = Vec::from_iter(self.calendar.showings_at(venue_key));
+            let valid_until = self.next_deadline(&all, now);
+            (all, valid_until)
+        });
+
+        let rooms = Vec::from_iter(showings.into_iter().map(|at| self.room_in(at, party, now)));
+        self.offers.record_survey(venue_key, party, now..valid_until, &rooms)
     }
 
     /// After each event, finds the showings that now have too few seats for a party that passed them up. Such a showing
     /// may call that party again.
     fn end_passed_up_offers(&mut self, event: &Event, changes: &SeatChanges) {
         let changes_rules = matches!(event, Event::PolicyChanged(_)) || !showings_in(event).is_empty();
-        let all = if changes_rules { self.venue_queues.showings_with_offers() } else { Vec::new() };
+        let mut all = Vec::new();
+        if changes_rules {
+            self.offers.discard_surveys();
+            all = self.offers.showings();
+        }
 
         for at in changes.changed.iter().map(|showing| showing.at).chain(all) {
+            self.offers.check_again(&self.calendar.hall_of(at).venue, at);
             // A party above a lowered `max_seats` is called for fewer seats, and those may still be free.
-            if self.venue_queues.end_offers(at, || self.inventory.supply(at, event.at(), &self.policy)) {
+            if self.offers.end(at, || self.inventory.supply(at, event.at(), &self.policy)) {
                 self.calls.review(at);
             }
         }

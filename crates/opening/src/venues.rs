@@ -2,7 +2,7 @@
 
 use usher_events::event::Event;
 use usher_events::ids::HoldId;
-use usher_events::venues::{VenueAccess, name_key, showings_in};
+use usher_events::venues::{VenueAccess, showings_in};
 
 use crate::command::Resource;
 use crate::indexes::ShowingIndex;
@@ -11,11 +11,7 @@ use crate::{Opening, Refusal};
 impl Opening {
     /// The opening's own spelling of the venue `name`. `None` if none of its showings is there.
     pub fn venue_named(&self, name: &str) -> Option<&str> {
-        let key = name_key(name);
-        let showings = self.calendar.showings_at(&key);
-        let spellings = showings.filter_map(|at| self.inventory.showing(at).venue.as_deref());
-
-        spellings.min_by_key(|spelling| *spelling != name)
+        self.lookups().venue_named(name)
     }
 
     /// Refuses unless `venues` has all of the showings. An opening without showings is at no venue.

@@ -14,7 +14,10 @@ impl Opening {
         let capacity = self.policy.capacity;
         let available = self.inventory.count_available_up_to(capacity as usize + 1, now, &self.policy);
 
-        is_wide_sale(self.inventory.showings_on_sale(now, &self.policy), available as u64, capacity)
+        // Several venues have a showing on sale exactly as long as these two are.
+        let on_sale =
+            self.lookups().longest_sales().filter(|at| self.inventory.is_on_sale(*at, now, &self.policy));
+        is_wide_sale(on_sale.map(|at| self.inventory.showing(at)), available as u64, capacity)
     }
 
     pub(crate) fn is_waitlist_full(&self, now: Timestamp) -> bool {

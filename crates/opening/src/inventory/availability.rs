@@ -15,13 +15,24 @@ use crate::choosing::SeatRules;
 use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::queue::Round;
 
-/// The showings that have available seats, before and after wheelchair spaces go on general sale.
-/// Availability is checked after every event, which must not scan thousands of sold-out showings. Built on
-/// first use, and not serialised.
+/// Availability is checked after every event, which must not scan thousands of showings that are sold out or over. Built
+/// on first use, and not serialised.
 #[derive(Debug, Clone, Default)]
-pub(super) struct AvailableShowings(OnceLock<[ShowingsByStart; 2]>);
+pub(super) struct AvailableShowings(OnceLock<SaleIndex>);
 
-type ShowingsByStart = BTreeSet<(Timestamp, ShowingIndex)>;
+#[derive(Debug, Clone, Default)]
+struct SaleIndex {
+    /// `on_sale` and `with_seats` leave out the showings whose sale had ended by this time.
+    as_of: Timestamp,
+    /// By the end of their sale.
+    on_sale: ShowingsByTime,
+    /// Those with available seats, before and after wheelchair spaces go on general sale, by their start.
+    with_seats: [ShowingsByTime; 2],
+    /// Like the second of those, but on sale or not: the release of their wheelchair spaces ends skips all the same.
+    releasing: ShowingsByTime,
+}
+
+type ShowingsByTime = BTreeSet<(Timestamp, ShowingIndex)>;
 
 /// Two extreme times: one before any wheelchair space goes on general sale, and one after all have.
 const TIMES_AROUND_WHEELCHAIR_RELEASE: [Timestamp; 2] = [Timestamp(i64::MIN), Timestamp::MAX];
@@ -89,9 +100,13 @@ impl Inventory {
         policy.is_on_sale(self.showing(at), now)
     }
 
-    pub(crate) fn showings_on_sale(&self, now: Timestamp, policy: &Policy) -> impl Iterator<Item = &Showing> {
-        let showings = (0..self.showings.len()).map(ShowingIndex::new);
-        showings.filter(move |at| self.is_on_sale(*at, now, policy)).map(|at| self.showing(at))
+    /// The showings that are on sale, by the end of their sale.
+    pub(crate) fn showings_on_sale(
+        &self,
+        now: Timestamp,
+        policy: &Policy,
+    ) -> impl Iterator<Item = ShowingIndex> {
+        self.sale_index(policy).on_sale.range(sort_key_after(now)..).map(|(_, at)| *at)
     }
 
     /// The number of seats in a showing that any visitor may hold.
@@ -110,19 +125,46 @@ impl Inventory {
 
     /// When wheelchair spaces next go on general sale, in a showing that then has available seats.
     pub(crate) fn next_wheelchair_release(&self, now: Timestamp, policy: &Policy) -> Option<Timestamp> {
-        let [_, late] = self.available_showings(policy);
-        let (starts_at, _) = late.range(sort_key_after(now.plus_s(policy.wheelchair_until_s?))..).next()?;
+        let released = sort_key_after(now.plus_s(policy.wheelchair_until_s?));
+        let (starts_at, _) = self.sale_index(policy).releasing.range(released..).next()?;
         policy.wheelchair_until(*starts_at)
     }
 
-    fn available_showings(&self, policy: &Policy) -> &[ShowingsByStart; 2] {
+    fn available_showings(&self, policy: &Policy) -> &[ShowingsByTime; 2] {
+        &self.sale_index(policy).with_seats
+    }
+
+    fn sale_index(&self, policy: &Policy) -> &SaleIndex {
         self.available.0.get_or_init(|| {
-            TIMES_AROUND_WHEELCHAIR_RELEASE.map(|time| {
-                let showings = self.showings.iter().enumerate();
-                let available = showings.filter(|(_, seats)| self.has_available_seat(seats, time, policy));
-                available.map(|(at, seats)| (seats.showing.starts_at, ShowingIndex::new(at))).collect()
-            })
+            let mut index = SaleIndex { as_of: Timestamp(i64::MIN), ..SaleIndex::default() };
+            (0..self.showings.len())
+                .for_each(|at| self.index_showing(&mut index, ShowingIndex::new(at), policy));
+            index
         })
+    }
+
+    fn index_showing(&self, index: &mut SaleIndex, at: ShowingIndex, policy: &Policy) {
+        let seats = self.showing_seats(at);
+        let Showing { starts_at, ends_at, .. } = seats.showing;
+        let is_on_sale = self.is_on_sale(at, index.as_of, policy);
+        if is_on_sale {
+            index.on_sale.insert((policy.sold_until(starts_at, ends_at), at));
+        }
+
+        let [has_early, has_late] =
+            TIMES_AROUND_WHEELCHAIR_RELEASE.map(|time| self.has_available_seat(seats, time, policy));
+        let [early, late] = &mut index.with_seats;
+        for (showings, belongs) in [
+            (early, is_on_sale && has_early),
+            (late, is_on_sale && has_late),
+            (&mut index.releasing, has_late),
+        ] {
+            if belongs {
+                showings.insert((starts_at, at));
+            } else {
+                showings.remove(&(starts_at, at));
+            }
+        }
     }
 
     /// Whether a showing has a seat that any visitor may hold under the seating rules at `time`.
@@ -153,17 +195,25 @@ impl Inventory {
 
     /// Updates the availability index for a showing that is new or whose seats changed.
     pub(super) fn update_availability(&mut self, at: ShowingIndex, policy: &Policy) {
-        let Some(mut available) = self.available.0.take() else { return };
-        let seats = self.showing_seats(at);
-        let key = (seats.showing.starts_at, at);
-        for (showings, time) in available.iter_mut().zip(TIMES_AROUND_WHEELCHAIR_RELEASE) {
-            if self.has_available_seat(seats, time, policy) {
-                showings.insert(key);
-            } else {
-                showings.remove(&key);
+        let Some(mut index) = self.available.0.take() else { return };
+        self.index_showing(&mut index, at, policy);
+        self.available.0 = index.into();
+    }
+
+    /// Removes the showings whose sale has ended at `now` from the availability index.
+    pub(crate) fn drop_ended_sales(&mut self, now: Timestamp) {
+        let Some(index) = self.available.0.get_mut() else { return };
+        if now < index.as_of {
+            return self.invalidate_availability();
+        }
+
+        index.as_of = now;
+        while let Some(&(_, at)) = index.on_sale.first().filter(|(until, _)| *until <= now) {
+            index.on_sale.pop_first();
+            for showings in &mut index.with_seats {
+                showings.remove(&(self.showings[at.position()].showing.starts_at, at));
             }
         }
-        self.available.0 = available.into();
     }
 }
 
@@ -173,7 +223,7 @@ fn first_on_sale(now: Timestamp, policy: &Policy) -> (Timestamp, ShowingIndex) {
     sort_key_after(Timestamp(now.0.saturating_sub(i64::from(policy.sold_until_s) * 1_000)))
 }
 
-/// A key that sorts after the showings that start at `time` or earlier.
+/// A key that sorts after those with `time` or an earlier one.
 fn sort_key_after(time: Timestamp) -> (Timestamp, ShowingIndex) {
     (time, u32::MAX.into())
 }

@@ -10,7 +10,7 @@ use usher_events::policy::Policy;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
-use super::{Hall, Inventory};
+use super::{Hall, Inventory, SaleStart};
 use crate::holds::check_seat_count;
 use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::schedule::checks::check_text;
@@ -18,9 +18,6 @@ use crate::{
     Alternative, ApplyError, Decision, MAX_MEMBERS, Refusal, SeatConflict, SeatProblem,
     take_within_event_limit,
 };
-
-/// When some blocked seats of a showing go on sale.
-pub(crate) type SaleStart = (Timestamp, ShowingIndex);
 
 fn why_taken(state: SeatState) -> Option<SeatProblem> {
     match state {
@@ -71,8 +68,7 @@ impl Inventory {
             return Err(Refusal::SeatsTaken { showing, conflicts, alternative });
         }
 
-        let later = self.sold_later.iter().filter(|((_, of), _)| *of == at);
-        blocked_for_now.extend(later.flat_map(|(_, seats)| seats));
+        blocked_for_now.extend(self.sold_later.in_showing(at));
         let kept = filter_by_index(seats, &indexes, |seat| blocked_for_now.contains(&seat));
         let seats = filter_by_index(seats, &indexes, |seat| self.is_free(at, seat));
         if seats.is_empty() && kept.is_empty() {
@@ -133,8 +129,7 @@ impl Inventory {
     /// Refuses unless the seats that the plan of `after` blocks are off sale for good in the showing as it is now.
     pub(crate) fn check_can_share(&self, at: ShowingIndex, after: &Showing) -> Result<(), Refusal> {
         let (old, new) = self.hall_of(at).zip(self.halls.get(&after.plan)).ok_or(Refusal::UnknownPlan)?;
-        let later = self.sold_later.iter().filter(|((_, of), _)| *of == at);
-        let later: HashSet<SeatIndex> = later.flat_map(|(_, seats)| seats).copied().collect();
+        let later: HashSet<SeatIndex> = self.sold_later.in_showing(at).collect();
 
         let is_on_sale = |seat: &SeatId| {
             new.find_seat(seat).is_some_and(|seat| new.blocks_for_good(seat))
@@ -147,12 +142,12 @@ impl Inventory {
     }
 
     pub(crate) fn next_sale_start(&self) -> Option<SaleStart> {
-        self.sold_later.first_key_value().map(|(start, _)| *start)
+        self.sold_later.next_start()
     }
 
     /// Whether any blocked seats are scheduled to go on sale at `start`.
     pub(crate) fn is_sale_scheduled(&self, start: &SaleStart) -> bool {
-        self.sold_later.contains_key(start)
+        self.sold_later.get(start).is_some()
     }
 
     /// If `start` is due, builds the event that unblocks its seats, up to as many as one event can list.
@@ -173,7 +168,7 @@ impl Inventory {
         is_new: impl Fn(SeatIndex) -> bool,
     ) {
         for (time, seat) in hall.opens.iter().filter(|(_, seat)| is_new(*seat)) {
-            self.sold_later.entry((*time, at)).or_default().push(*seat);
+            self.sold_later.add((*time, at), [*seat]);
         }
     }
 
@@ -189,7 +184,7 @@ impl Inventory {
 
         let Some(until) = event.until else { return Ok(None) };
         let (at, seats) = self.resolve_seats(&event.showing, &event.seats)?;
-        self.sold_later.entry((until, at)).or_default().extend(seats);
+        self.sold_later.add((until, at), seats);
         Ok(Some((until, at)))
     }
 
@@ -204,12 +199,7 @@ impl Inventory {
         let (at, seats) = self.resolve_seats(showing, seats)?;
         self.set_seat_states(at, &seats, if blocked { SeatState::Blocked } else { SeatState::Free }, policy);
         let seats: HashSet<SeatIndex> = seats.into_iter().collect();
-        self.sold_later.retain(|(_, of), waiting| {
-            if *of == at {
-                waiting.retain(|seat| !seats.contains(seat));
-            }
-            !waiting.is_empty()
-        });
+        self.sold_later.change_showing(at, |waiting| waiting.retain(|seat| !seats.contains(seat)));
         Ok(())
     }
 

@@ -116,10 +116,7 @@ impl Inventory {
                 .extend(reseating.new_indexes[seat.position()].map(|seat| ((at, seat), reason)));
         }
 
-        self.sold_later.retain(|(_, showing), seats| {
-            reseating.apply(*showing, seats);
-            !seats.is_empty()
-        });
+        self.sold_later.change_showing(at, |seats| reseating.apply(at, seats));
         let stayed: HashSet<SeatIndex> = reseating.new_indexes.iter().flatten().copied().collect();
         self.schedule_delayed_seats(at, &new, |seat| !stayed.contains(&seat));
         Ok(reseating)

@@ -40,7 +40,7 @@ pub(crate) struct Lifecycle {
     opens_at: Timestamp,
     drains_at: Option<Timestamp>,
     closes_at: Timestamp,
-    /// When the opening closed. Meaningless until it is closed.
+    /// When the opening closed, or when archiving was last postponed. Meaningless until it is closed.
     closed_at: Timestamp,
 }
 

@@ -10,8 +10,9 @@ use crate::{CommandResult, Opening, Refusal};
 const MAX_LISTED_SHOWINGS: usize = 100;
 
 impl Opening {
-    /// Lists `preferred`, and then the other showings that are on sale at `at`. Refuses unless the visitor is admitted,
-    /// is inside or has booked, so that the waiting crowd cannot overload the writer.
+    /// Lists `preferred`, and then other showings that are on sale at `at`: if there are too many, those whose sale ends
+    /// first. Refuses unless the visitor is admitted, is inside or has booked, so that the waiting crowd cannot overload
+    /// the writer.
     pub fn showings_for(
         &self,
         ticket: &Ticket,
@@ -23,7 +24,11 @@ impl Opening {
             return Err(Refusal::NotInside { state });
         }
 
-        let on_sale = self.inventory.showings_on_sale(at, &self.policy).map(|showing| &showing.showing);
+        let mut on_sale =
+            Vec::from_iter(self.inventory.showings_on_sale(at, &self.policy).take(MAX_LISTED_SHOWINGS));
+        on_sale.sort_unstable();
+
+        let on_sale = on_sale.into_iter().map(|index| &self.inventory.showing(index).showing);
         let ids = preferred.into_iter().chain(on_sale.filter(|id| Some(*id) != preferred));
         let showings = ids.filter_map(|id| self.inventory.showing_result(id)).take(MAX_LISTED_SHOWINGS);
         Ok(showings.collect())

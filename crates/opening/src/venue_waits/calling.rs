@@ -41,7 +41,8 @@ impl Opening {
 
             let within_limit =
                 |party: Party| Party { seats: party.seats.min(self.policy.max_seats), ..party };
-            let groups = self.venue_queues.candidates(&self.calendar.hall_of(at).venue, at, gain.number);
+            let groups =
+                self.venue_queues.candidates(&self.calendar.hall_of(at).venue, at, gain.number, &self.offers);
             let mut groups =
                 Vec::from_iter(groups.map(|(party, numbers)| (within_limit(party), numbers.peekable())));
 
@@ -278,6 +279,7 @@ impl Opening {
         }
 
         for at in self.calls.take_showings_to_review() {
+            self.offers.check_again(&self.calendar.hall_of(at).venue, at);
             let is_calling = self.due_calls(at, now).next().is_some();
             self.calls.set_review(at, is_calling, self.withdrawal_time(at, now));
         }

@@ -7,7 +7,7 @@ use hashbrown::HashMap;
 use serde::{Deserialize, Serialize};
 use usher_events::event::Party;
 
-use crate::choosing::{SeatDemand, SeatSupply};
+use super::offers::{Offers, SurveyId};
 use crate::indexes::ShowingIndex;
 
 /// The conditions under which a visitor is called.
@@ -16,15 +16,11 @@ pub(super) struct Terms {
     pub(super) venue: String,
     pub(super) venue_key: String,
     pub(super) party: Party,
-    /// The offers of the showings that had room for the party when the wait began.
-    pub(super) passed_up: Vec<OfferId>,
+    /// Tells which showings had room for the party when the wait began.
+    pub(super) survey: SurveyId,
     /// The number of the opening's latest gain of seats when the visitor last declined a call, or 0.
     pub(super) last_declined_gain: u64,
 }
-
-/// Identifies one period in which a showing always had enough free seats for one size of party.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(super) struct OfferId(u64);
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
 struct Wait {
@@ -44,9 +40,6 @@ pub(crate) struct VenueQueues {
     waits: HashMap<u32, Wait>,
     /// By venue key. A venue stays once anybody has waited for it.
     venues: HashMap<String, Groups>,
-    /// Each showing's current offers that somebody has passed up. Ending an offer here frees all who passed it up.
-    offers: HashMap<ShowingIndex, Vec<(Party, OfferId)>>,
-    last_offer: OfferId,
 }
 
 impl VenueQueues {
@@ -76,11 +69,11 @@ impl VenueQueues {
         venue_key: &str,
         showing: ShowingIndex,
         gain: u64,
+        offers: &Offers,
     ) -> impl Iterator<Item = (Party, impl Iterator<Item = u32>)> {
-        let offers = self.offers.get(&showing).map_or(&[][..], Vec::as_slice);
         let accepts = move |terms: &Terms| {
             gain > terms.last_declined_gain
-                && !offers.iter().any(|(_, offer)| terms.passed_up.contains(offer))
+                && !offers.is_passed_up(showing, &terms.venue_key, terms.party, terms.survey)
         };
 
         let groups = self.groups(venue_key).filter(move |(terms, _)| accepts(terms));
@@ -91,35 +84,7 @@ impl VenueQueues {
         self.venues.get(venue_key).into_iter().flat_map(|groups| &groups.0)
     }
 
-    pub(super) fn showings_with_offers(&self) -> Vec<ShowingIndex> {
-        self.offers.keys().copied().collect()
-    }
-
     // --- applying events ---
-
-    /// Returns the current offer of a showing that has room for `party`.
-    pub(super) fn pass_up(&mut self, showing: ShowingIndex, party: Party) -> OfferId {
-        let offers = self.offers.entry(showing).or_default();
-        if let Some((_, offer)) = offers.iter().find(|(other, _)| *other == party) {
-            return *offer;
-        }
-
-        self.last_offer.0 += 1;
-        offers.push((party, self.last_offer));
-        self.last_offer
-    }
-
-    /// Ends a showing's offers to the parties for which its free seats no longer suffice. Returns whether it ended any.
-    pub(super) fn end_offers(&mut self, showing: ShowingIndex, supply: impl FnOnce() -> SeatSupply) -> bool {
-        let Some(offers) = self.offers.get_mut(&showing).filter(|offers| !offers.is_empty()) else {
-            return false;
-        };
-
-        let supply = supply();
-        let count_before = offers.len();
-        offers.retain(|(party, _)| supply.covers(SeatDemand::default().with(*party)));
-        offers.len() < count_before
-    }
 
     /// Starts a wait, which replaces any earlier one of `number`.
     pub(super) fn start(&mut self, number: u32, terms: Terms) {

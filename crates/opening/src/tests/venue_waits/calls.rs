@@ -56,6 +56,53 @@ fn a_showing_that_was_passed_up_calls_again_once_it_has_had_too_few_seats() {
 }
 
 #[test]
+fn each_visitor_passes_up_what_had_room_when_their_own_wait_began() {
+    let mut sale = sale_where_wait(&[(ANN, 1)]);
+    assert_eq!(sale.free(&["A1"]), [ANN]);
+    sale.execute(wait(BEN, 1));
+    assert_eq!(sale.free(&["A2", "A3"]), [BEN]);
+
+    sale.execute(wait(CAT, 1));
+    assert_eq!(sale.free(&["A4"]), [], "a seat was free for her");
+
+    sale.calls_after(block(&["A3", "A4"]));
+    sale.execute(wait(DAN, 1));
+    assert_eq!(sale.free(&["B1", "B2"]), [DAN], "the free seats were set aside when he began to wait");
+}
+
+#[test]
+fn a_showing_that_was_at_another_venue_when_a_wait_began_was_not_passed_up() {
+    let mut sale = sale();
+    let move_to = |venue: &str| ShowingChanged { at: at(0), showing: showing_at("matinee", venue) }.into();
+    sale.apply_event(move_to("Gangnam"));
+    sale.execute(wait(ANN, 1));
+
+    sale.apply_event(move_to("Jeju"));
+    sale.execute(wait(BEN, 1));
+    sale.apply_event(move_to("Gangnam"));
+    assert_eq!(sale.run_calls().called, [BEN]);
+}
+
+#[test]
+fn a_showing_whose_sale_had_ended_when_a_wait_began_was_not_passed_up() {
+    let mut sale = sale();
+    let running = |ends_at_s| Showing {
+        starts_at: at(0),
+        ends_at: Some(at(ends_at_s)),
+        ..showing_at("matinee", "Gangnam")
+    };
+    sale.apply_event(ShowingChanged { at: at(0), showing: running(10) }.into());
+    sale.execute(wait(ANN, 1));
+
+    let mut sale = sale.at(at(10));
+    sale.execute(wait(BEN, 1));
+    sale.apply_event(
+        ShowingChanged { at: at(10), showing: Showing { starts_at: at(1), ..running(9_000) } }.into(),
+    );
+    assert_eq!(sale.run_calls().called, [BEN]);
+}
+
+#[test]
 fn a_retry_of_the_wait_does_not_decline_the_call() {
     let mut sale = sale_where_wait(&[(ANN, 1)]);
     sale.free(&["A1"]);
