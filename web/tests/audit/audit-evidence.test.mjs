@@ -153,7 +153,7 @@ test("`subjects destroy` refuses until the opening has closed", async () => {
 
   const live = await destroy();
   assert.equal(live.code, 1, live.stderr);
-  assert.match(live.stderr, /has not closed.*not limited per address/);
+  assert.match(live.stderr, /has not closed.*limited per address.*--force/);
 
   await service.operate("POST", `${opening}/close`);
   const closed = await destroy();
