@@ -145,10 +145,15 @@ fn is_unique_violation(write_error: &TableWriteError) -> bool {
     matches!(write_error, TableWriteError::Database(sqlx::Error::Database(error)) if error.is_unique_violation())
 }
 
-/// Whether Postgres rejected the data (SQLSTATE class 22 or 23), as opposed to being unavailable.
+/// Whether the batch's own values caused `error`, so that every retry would fail too. Other errors, such as an outage or a
+/// missing grant, end without a change to the batch, and the view then resumes by itself.
 fn is_data_error(error: &sqlx::Error) -> bool {
+    /// Cardinality violation, data exception, constraint violation, limit exceeded, and an error that a function raised.
+    const SQLSTATE_CLASSES: [&str; 5] = ["21", "22", "23", "54", "P0"];
+
     let code = error.as_database_error().and_then(|error| error.code());
-    code.is_some_and(|code| code.starts_with("22") || code.starts_with("23"))
+    code.is_some_and(|code| SQLSTATE_CLASSES.iter().any(|class| code.starts_with(class)))
+        || matches!(error, sqlx::Error::Encode(_) | sqlx::Error::Decode(_) | sqlx::Error::ColumnDecode { .. })
 }
 
 fn poison_error(batch: &Batch, reason: String) -> StoreError {

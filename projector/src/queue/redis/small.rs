@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::mem;
 
-use ::redis::AsyncCommands;
+use ::redis::{AsyncCommands, RedisError};
 use futures::StreamExt;
 use futures::stream::FuturesOrdered;
 use usher_events::ids::OpeningId;
@@ -152,7 +152,8 @@ impl RedisQueues {
         if let Some(joins) = group.packed_joins() {
             let response = self
                 .run_join_script(&keys, follows, after.position, &checkpoint, &joins, &group.joins_by_bucket)
-                .await?;
+                .await
+                .map_err(|error| script_error(first, error))?;
             if response != JOIN_SCRIPT_FALLBACK_RESPONSE {
                 return ApplyOutcome::from_response(&response, first, after.position);
             }
@@ -173,8 +174,10 @@ impl RedisQueues {
             invocation.arg("J").arg(*bucket).arg(*count).arg(RATE_RETENTION_MS);
         }
 
-        let response: String =
-            invocation.invoke_async(&mut self.connection.clone()).await.map_err(store_error)?;
+        let response: String = invocation
+            .invoke_async(&mut self.connection.clone())
+            .await
+            .map_err(|error| script_error(first, error))?;
         if response == UNSETTLED_RESPONSE {
             self.try_to_settle_departures(opening).await;
             return Ok(ApplyOutcome::Applied(after.position));
@@ -191,7 +194,7 @@ impl RedisQueues {
         checkpoint: &str,
         joins: &PackedJoins,
         inflow: &BTreeMap<i64, u32>,
-    ) -> Result<String, StoreError> {
+    ) -> Result<String, RedisError> {
         let mut invocation = self.scripts.apply_joins.prepare_invoke();
         invocation.key(&keys.status).key(&keys.tickets).key(&keys.lobby).key(&keys.join_counts);
         invocation.arg(follows).arg(position).arg(checkpoint).arg(&joins.tickets[..]).arg(&joins.entries[..]);
@@ -199,6 +202,15 @@ impl RedisQueues {
         for (bucket, count) in inflow {
             invocation.arg(*bucket).arg(*count);
         }
-        invocation.invoke_async(&mut self.connection.clone()).await.map_err(store_error)
+        invocation.invoke_async(&mut self.connection.clone()).await
     }
+}
+
+/// A script that fails on its arguments or on the stored values would fail on every retry too.
+fn script_error(located: &PositionedEvent, error: RedisError) -> StoreError {
+    let is_lua_error = error.detail().is_some_and(|detail| detail.starts_with("user_script:"));
+    if is_lua_error || error.code() == Some("WRONGTYPE") {
+        return poison_error(located, format_args!("Redis: {error}"));
+    }
+    store_error(error)
 }

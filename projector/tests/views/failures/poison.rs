@@ -3,25 +3,31 @@
 use std::sync::Arc;
 
 use futures::future::join_all;
-use usher_events::event::{HoldReleased, OpeningRescheduled, ReleasedHold, SeatsBlocked, VisitorEntered};
+use usher_events::event::{
+    HoldReleased, OpeningRescheduled, ReleasedHold, SeatsBlocked, ShowingAdded, VisitorEntered,
+};
 use usher_events::ids::{HoldId, OpeningId, SeatId, ShowingId, Ticket};
+use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 use usher_projector::analytics::PostgresAnalytics;
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::booking::postgres::PostgresBookings;
+use usher_projector::directory::postgres::PostgresDirectory;
 use usher_projector::history::postgres::PostgresHistory;
 use usher_projector::projection::{inspect, resume, skip};
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::{Halt, Store, StoreError};
+use usher_projector::validation::validate_records;
 use uuid::Uuid;
 
 use super::crashes::throttled_log;
 use crate::contents::every_event::every_event;
-use crate::support::fixtures::opening;
+use crate::support::fixtures::{apply_remaining, opening};
 use crate::support::harness::{RecordedDeadLetters, WAIT, start_projections, wait_until_caught_up};
 use crate::support::history::{LogEntry, PARTITION, records, split_into_batches};
 use crate::support::queries::{QuerySet, assert_same_results};
+use crate::support::random_history::showing;
 use crate::support::servers::{PostgresDatabase, RedisFixture};
 
 /// The index in the history at which the poison record (one that cannot be applied) is inserted.
@@ -123,8 +129,7 @@ async fn results_without_poison(facts: &[LogEntry]) -> (QuerySet, Vec<String>, V
     let mut skipped = before.to;
     skipped.cursor.n += 1;
     skipped.position += 1;
-    let after =
-        usher_projector::validation::validate_records(PARTITION, skipped, &records[POISON_INDEX + 2..]).batch;
+    let after = validate_records(PARTITION, skipped, &records[POISON_INDEX + 2..]).batch;
     for store in [&queues as &dyn Store, &bookings] {
         store.apply(&before).await.unwrap();
         let step = usher_projector::store::Batch {
@@ -165,6 +170,51 @@ async fn undecodable_record_halts_every_projection_until_it_is_skipped() {
         database.remove().await;
     };
     join_all([1, 7, 100].map(check)).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_value_that_exceeds_a_limit_of_postgres_halts_the_projection_and_can_be_skipped() {
+    let title = String::from_iter((0..200).map(|_| Uuid::new_v4().to_string()));
+    let added = ShowingAdded { at: Timestamp(5), showing: Showing { title, ..showing("long", "annex") } };
+    let facts = history_with_poison_record(LogEntry::Event(opening(), added.into()));
+    let database = PostgresDatabase::new().await;
+    sqlx::query("CREATE INDEX ON directory_showings (title)").execute(&database.pool).await.unwrap();
+
+    let directory = || Arc::new(PostgresDirectory::new(database.pool.clone()));
+    assert_halt_resume_and_skip(&facts, 100, directory(), directory()).await;
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn a_missing_table_is_no_reason_to_halt_because_a_migration_cures_it() {
+    let database = PostgresDatabase::new().await;
+    sqlx::query("DROP TABLE directory_facts").execute(&database.pool).await.unwrap();
+
+    let batch = split_into_batches(&records(&every_event().0), &[100]).remove(0);
+    let applied = PostgresDirectory::new(database.pool.clone()).apply(&batch).await;
+
+    assert!(matches!(applied, Err(StoreError::Unavailable(_))), "{applied:?}");
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn a_redis_script_that_fails_on_a_stored_value_is_no_outage() {
+    let (facts, _) = every_event();
+    let redis = RedisFixture::new();
+    let mut connection = redis.client().get_connection().unwrap();
+    apply_remaining(&redis.queues(), &facts[..POISON_INDEX]).await;
+    let keys = redis.keys(&mut connection);
+    let tickets = keys.iter().find(|key| key.ends_with(b"tickets")).unwrap();
+    redis::cmd("SET").arg(tickets).arg("no hash").exec(&mut connection).unwrap();
+
+    let checkpoint = redis.queues().checkpoint(PARTITION).await.unwrap();
+    let applied =
+        redis.queues().apply(&validate_records(PARTITION, checkpoint, &records(&facts)).batch).await;
+
+    assert!(
+        matches!(&applied, Err(StoreError::Poison { reason, .. }) if reason.contains("WRONGTYPE")),
+        "{applied:?}"
+    );
 }
 
 /// Older logs can contain NUL characters.
