@@ -30,6 +30,7 @@ use super::policy_schema::PolicySettings;
 use super::seating::SeatingBody;
 use super::showing_fields::{ShowingBody, start_offsets_s};
 use super::{CommandState, SharedState, problems, response};
+use crate::writer::{Priority, Read};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
@@ -105,10 +106,10 @@ struct ScheduleBody {
     /// Facts that hold from the start, as in `PATCH /v1/openings/{opening}/halls`.
     #[schema(example = json!(null))]
     halls: Option<HallFacts>,
-    /// True for a load test. Its showings occupy no hall, and lists and reports leave it out.
-    #[serde(default)]
-    #[schema(required = false, example = false)]
-    rehearsal: bool,
+    /// True for a load test. Its showings occupy no hall, lists and reports leave it out, and only receivers that ask get its
+    /// webhooks. Required with the title "A rehearsal", or an id like `rehearsal-1790000000`.
+    #[schema(value_type = bool, required = false, example = false)]
+    rehearsal: Option<bool>,
 }
 
 /// The rules that a [`ScheduleBody`] states. Its parsed policy cannot tell them from omitted ones.
@@ -195,6 +196,11 @@ async fn schedule_from_body(
     }
 
     check_policy_is_supported(state, &body.policy)?;
+    if body.rehearsal.is_none() {
+        refuse_unmarked_rehearsal(state, &opening, &body.title).await?;
+    }
+
+    let is_rehearsal = body.rehearsal == Some(true);
     let id = schedule_id(&opening);
     let (draw_key_id, seed_commitment) = state.draw_keys.commit(&opening, id).map_err(Problem::internal)?;
     let schedule = Schedule {
@@ -210,7 +216,7 @@ async fn schedule_from_body(
         start_offsets_s: start_offsets_s(&body.showings),
         showings: body.showings.into_iter().map(Showing::from).collect(),
         halls: Box::new(body.halls.unwrap_or_default()),
-        rehearsal: body.rehearsal.then_some(true),
+        rehearsal: is_rehearsal.then_some(true),
         seed_commitment,
         draw_key_id,
     };
@@ -221,10 +227,40 @@ async fn schedule_from_body(
     if let Command::Schedule(schedule) = &mut command {
         let is_left_out = |rule: &str| stated.policy.get(rule).is_none_or(Value::is_null);
         schedule.policy = schedule.policy.clone().with_api_defaults(!schedule.plans.is_empty(), is_left_out);
-        schedule.rehearsal = rehearsal_field(body.rehearsal, &opening, &schedule.title);
+        schedule.rehearsal = rehearsal_field(is_rehearsal, &opening, &schedule.title);
     }
 
     programmer.decide(state, &opening, Some(id), Some(digest), command).await
+}
+
+/// Refuses a new opening with the title or the id by which earlier releases marked a load test. Their `usher rehearse`
+/// would otherwise make its simulated sales real. An opening that exists is left to the writer, which recognises a retry.
+async fn refuse_unmarked_rehearsal(
+    state: &CommandState,
+    opening: &OpeningId,
+    title: &str,
+) -> Result<(), Problem> {
+    if rehearsal_field(false, opening, title).is_none() {
+        return Ok(());
+    }
+
+    let exists = match state.writers.read(opening, Read::new(Priority::High, |it| Ok(it.exists()))).await {
+        Ok((exists, _)) => exists,
+        Err(reply) => match response::respond(opening, state.writers.partition_of(opening), reply) {
+            Err(problem) if problem.kind() == "unknown-opening" => false,
+            Err(problem) => return Err(problem),
+            Ok(_) => return Err(problems::owner_changed()),
+        },
+    };
+    if exists {
+        return Ok(());
+    }
+
+    let field = if rehearsal_field(true, opening, title).is_none() { "title" } else { "opening" };
+    Err(Problem::invalid(
+        field,
+        "earlier releases marked a load test this way: change it, or state `rehearsal` as true or false",
+    ))
 }
 
 /// Changes to an opening. Omitted fields are unchanged.

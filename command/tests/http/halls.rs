@@ -162,10 +162,37 @@ async fn only_the_field_makes_an_opening_a_rehearsal_that_leaves_its_hall_free()
     let instance = Instance::new().await;
     let mut titled = opening(60);
     titled["title"] = json!("A rehearsal");
+    titled["rehearsal"] = json!(false);
     let mut marked = opening(60);
     marked["rehearsal"] = json!(true);
 
     instance.send(&publish("load-test", &marked)).await.expect_status(201);
     instance.send(&publish("play", &titled)).await.expect_status(201);
     instance.send(&schedule(&opening(60))).await.expect_problem(409, "hall-in-use");
+}
+
+#[tokio::test]
+async fn the_title_and_id_of_an_earlier_release_s_rehearsal_are_refused_without_the_field() {
+    let instance = Instance::new().await;
+    let mut titled = opening(60);
+    titled["title"] = json!("A rehearsal");
+
+    let by_title = instance.send(&publish("play", &titled)).await;
+    assert_eq!(by_title.expect_problem(422, "invalid")["field"], "title");
+    let by_id = instance.send(&publish("rehearsal-1790000000", &opening(60))).await;
+    assert_eq!(by_id.expect_problem(422, "invalid")["field"], "opening");
+
+    instance.send(&publish("rehearsal-dinner", &opening(60))).await.expect_status(201);
+}
+
+#[tokio::test]
+async fn a_retry_without_the_field_finds_the_opening_that_has_a_rehearsal_s_title() {
+    let instance = Instance::new().await;
+    let mut retry = opening(60);
+    retry["title"] = json!("A rehearsal");
+    let mut first = retry.clone();
+    first["rehearsal"] = json!(false);
+
+    instance.send(&publish("play", &first)).await.expect_status(201);
+    instance.send(&publish("play", &retry)).await.expect_status(200);
 }
