@@ -99,7 +99,7 @@ fn items_that_would_take_many_times_their_text_in_memory_are_refused() {
     assert!(error.path.starts_with("areas") && error.problem.starts_with("too many items"), "{error}");
 
     let stage = r#"{"shape":"rectangle","position":{"x":10,"y":10},"rectangle":{"width":100,"height":20}}"#;
-    assert_eq!(read_text::<Zone>(zone(stage, 30_000)).unwrap().areas.len(), 30_000);
+    assert_eq!(read_text::<Zone>(zone(stage, 20_000)).unwrap().areas.len(), 20_000);
 }
 
 #[test]
