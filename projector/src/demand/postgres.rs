@@ -102,7 +102,8 @@ impl DemandReader for PostgresDemand {
         // Every opening that the projection has reached has the row for no venue.
         let query = with_checkpoint!(
             "demand",
-            "SELECT true AS found, nullif(venue_key, $3) AS venue_key, asked_to_wait, asked_to_wait + extra_seats AS seats
+            "SELECT true AS found, nullif(coalesce(whole_venue_key, venue_key), $3) AS venue_key,
+                    asked_to_wait, asked_to_wait + extra_seats AS seats
              FROM analytics.demand_venues WHERE opening = $2 AND (asked_to_wait > 0 OR venue_key = $3)"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(NO_VENUE);

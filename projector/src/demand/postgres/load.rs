@@ -20,7 +20,7 @@ pub(super) async fn state_for(
     let mut tables = OpeningTables { connection, opening };
     let tickets = records.iter().flat_map(fan_steps).map(|(ticket, _)| ticket.to_string());
 
-    let fans = tables.rows("demand_fans", "ticket", "ticket", tickets.collect()).await?;
+    let fans = tables.rows("demand_fans", "ticket", "ticket = value", tickets.collect()).await?;
     let stock = tables.stock_for(records).await?;
 
     Ok(Demand { fans, stock, ..Demand::default() })
@@ -40,7 +40,7 @@ impl OpeningTables<'_> {
 
         let mut stock = Stock { policy: self.policy().await?, ..Stock::default() };
         let ids = changed.iter().map(|(showing, _)| showing.to_string());
-        stock.showings = self.rows("demand_showings", "showing", "showing", ids.collect()).await?;
+        stock.showings = self.rows("demand_showings", "showing", "showing = value", ids.collect()).await?;
 
         // Plans are large, and only needed by a showing that is new or moves to another hall.
         let mut plans = BTreeSet::new();
@@ -50,12 +50,13 @@ impl OpeningTables<'_> {
                 plans.extend(plan.iter().chain(&former).map(ToString::to_string));
             }
         }
-        stock.plans = self.rows("demand_plans", "plan", "plan", plans).await?;
+        stock.plans = self.rows("demand_plans", "plan", "plan = value", plans).await?;
 
         // A venue's other showings matter only when one of them runs out of seats, which a trial run reveals.
         let mut trial = stock.clone();
         let venues = records.iter().flat_map(|record| trial.apply(record.event)).collect();
-        stock.showings.extend(self.rows("demand_showings", "showing", "venue_key", venues).await?);
+        let at_venue = "venue_key = analytics.short_key(value)";
+        stock.showings.extend(self.rows("demand_showings", "showing", at_venue, venues).await?);
 
         Ok(stock)
     }
@@ -69,12 +70,12 @@ impl OpeningTables<'_> {
         Ok(state.as_deref().map(serde_json::from_str).transpose()?)
     }
 
-    /// Returns the states by `id` of the rows whose column `filter` has one of the `wanted` values.
+    /// Returns the states by `id` of the rows that meet the SQL `condition` for a `value` in `wanted`.
     async fn rows<K: DeserializeOwned + Eq + Hash, V: DeserializeOwned>(
         &mut self,
         table: &str,
         id: &str,
-        filter: &str,
+        condition: &str,
         wanted: BTreeSet<String>,
     ) -> Result<HashMap<K, V>, TableWriteError> {
         if wanted.is_empty() {
@@ -85,7 +86,7 @@ impl OpeningTables<'_> {
         // the opening's rows for each batch.
         let select = format!(
             "SELECT coalesce(json_object_agg({id}, state), '{{}}')::text FROM UNNEST($2::text[]) AS wanted (value),
-             LATERAL (SELECT {id}, state FROM analytics.{table} WHERE opening = $1 AND {filter} = value OFFSET 0) found"
+             LATERAL (SELECT {id}, state FROM analytics.{table} WHERE opening = $1 AND {condition} OFFSET 0) found"
         );
         let query = sqlx::query_scalar(AssertSqlSafe(select)).bind(self.opening.as_str());
         let query = query.bind(Vec::from_iter(wanted)).persistent(false);

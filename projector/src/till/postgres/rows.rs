@@ -7,7 +7,7 @@ use usher_events::plan::Money;
 use usher_events::takings::PaymentPlace;
 use usher_events::till::{TillByMethod, TillLine};
 
-use crate::checkpoints::{from_bigint, to_bigint};
+use crate::checkpoints::from_bigint;
 use crate::json_rows::TableRow;
 
 /// The part that is not stated has no columns. It is the rest, so the parts also add up in rows that were stored
@@ -17,6 +17,9 @@ pub(crate) struct StoredLine {
     day: BusinessDay,
     /// Empty if the showing has no venue, because it is part of the primary key.
     venue: String,
+    /// Postgres moves a name here that is too long for the primary key; see `migrations/0065_short_keys.sql`.
+    #[serde(skip_serializing)]
+    whole_venue: Option<String>,
     payment_place: PaymentPlace,
     currency: String,
     taken: i64,
@@ -29,18 +32,24 @@ pub(crate) struct StoredLine {
     other_paid_out: i64,
 }
 
+/// Early releases accepted any amount. One that wrapped around to a negative number could overflow a sum.
+fn saturating_bigint(amount: u64) -> i64 {
+    i64::try_from(amount).unwrap_or(i64::MAX)
+}
+
 impl From<&TillLine> for StoredLine {
     fn from(line: &TillLine) -> Self {
         let [cash_taken, cash_paid_out, card_taken, card_paid_out, other_taken, other_paid_out, ..] =
-            line.method_amounts().map(|money| money.map_or(0, |money| to_bigint(money.amount)));
+            line.method_amounts().map(|money| money.map_or(0, |money| saturating_bigint(money.amount)));
 
         Self {
             day: line.day,
             venue: line.venue.clone().unwrap_or_default(),
+            whole_venue: None,
             payment_place: line.payment_place,
             currency: line.taken.currency.clone(),
-            taken: to_bigint(line.taken.amount),
-            paid_out: to_bigint(line.paid_out.amount),
+            taken: saturating_bigint(line.taken.amount),
+            paid_out: saturating_bigint(line.paid_out.amount),
             cash_taken,
             cash_paid_out,
             card_taken,
@@ -65,7 +74,7 @@ impl From<StoredLine> for TillLine {
             payment_place: row.payment_place,
             taken: money(row.taken),
             paid_out: money(row.paid_out),
-            venue: Some(row.venue).filter(|venue| !venue.is_empty()),
+            venue: Some(row.whole_venue.unwrap_or(row.venue)).filter(|venue| !venue.is_empty()),
             by_method: None,
         };
         line.split(stated.map(|part| part.map(from_bigint)))
