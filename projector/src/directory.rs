@@ -27,6 +27,7 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 
 use crate::store::{PositionedEvent, ViewError};
+use crate::till::TillSource;
 
 /// How long a closed opening stays current after its sale and its showings, for late questions and refunds.
 const STAYS_CURRENT_MS: i64 = 7 * 86_400_000;
@@ -196,6 +197,15 @@ impl BookingSearch {
     }
 }
 
+/// Selects lines of the till by key.
+#[derive(Debug, Clone)]
+pub enum KeyTillFilter {
+    /// Those with one of these spellings of a venue; see [`TillSource::venue`].
+    Venues(BTreeSet<String>),
+    /// Those of the keys with these names.
+    Keys(BTreeSet<String>),
+}
+
 /// How far the directory and the booking view have read one partition.
 #[derive(Debug, Clone, Copy)]
 pub struct DirectoryProgress {
@@ -219,10 +229,17 @@ pub trait DirectoryReader: Send + Sync + 'static {
         search: &BookingSearch,
     ) -> Result<BTreeSet<OpeningId>, ViewError>;
 
-    /// Returns what each staff key took and paid out in each of `openings`, in arbitrary order.
+    /// Returns where the matching lines on `days` come from, with their keys' names.
+    async fn key_till_sources(
+        &self,
+        days: &RangeInclusive<BusinessDay>,
+        filter: &KeyTillFilter,
+    ) -> Result<BTreeSet<(TillSource, String)>, ViewError>;
+
+    /// Returns what each staff key took and paid out in each opening, in arbitrary order.
     async fn key_till(
         &self,
-        openings: &[OpeningId],
         days: &RangeInclusive<BusinessDay>,
-    ) -> Result<Vec<KeyTillLine>, ViewError>;
+        filter: &KeyTillFilter,
+    ) -> Result<Vec<(OpeningId, KeyTillLine)>, ViewError>;
 }

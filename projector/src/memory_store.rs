@@ -256,19 +256,6 @@ impl<P: OpeningView> MemoryView<P> {
         Ok(())
     }
 
-    /// Returns the openings of a partition whose summary `matches`.
-    pub(crate) fn openings_where(
-        &self,
-        partition: Partition,
-        matches: impl Fn(&P::Summary) -> bool,
-    ) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
-        self.read(partition, |state| {
-            state.require_complete()?;
-            let matching = state.openings.iter().filter(|(_, stored)| matches(stored.summary()));
-            Ok(state.as_of(matching.map(|(opening, _)| opening.clone()).collect()))
-        })?
-    }
-
     /// Returns the number of openings that are fully in memory.
     pub fn resident_count(&self) -> usize {
         let partitions = self.partitions.iter().map(|state| state.read());

@@ -67,6 +67,16 @@ pub(crate) async fn fetch_rows(pool: &Database, query: Query<'_>) -> Result<AsOf
     query.fetch_all(pool).await.and_then(split_checkpoint).map_err(view_error)
 }
 
+/// Runs a query without a checkpoint, whose rows are JSON texts. It is planned each time, because a generic plan would use
+/// no index.
+pub(crate) async fn fetch_json<T: serde::de::DeserializeOwned>(
+    pool: &Database,
+    query: Query<'_>,
+) -> Result<Vec<T>, ViewError> {
+    let rows = query.persistent(false).fetch_all(pool).await.map_err(view_error)?;
+    rows.iter().map(|row| row.try_get(0).and_then(decode_json).map_err(view_error)).collect()
+}
+
 /// Separates the result rows from the checkpoint columns.
 fn split_checkpoint(mut rows: Vec<PgRow>) -> Result<AsOf<Vec<PgRow>>, sqlx::Error> {
     let first = rows.first().ok_or(sqlx::Error::RowNotFound)?;

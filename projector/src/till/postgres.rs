@@ -3,36 +3,31 @@
 pub(crate) mod by_key;
 mod facts;
 mod films;
+pub(crate) mod read;
 pub(crate) mod rows;
 
 use std::collections::BTreeMap;
-use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use sqlx::postgres::PgRow;
-use sqlx::{PgConnection, Row};
-use usher_events::calendar::BusinessDay;
+use sqlx::PgConnection;
 use usher_events::event::Event;
 use usher_events::ids::{OpeningId, PlanName};
 use usher_events::ledger::Entry;
 use usher_events::metadata::PaymentMethod;
 use usher_events::plan::Plan;
 use usher_events::till::{Till, TillLine};
-use usher_log::Partition;
 use usher_outbound::database::Database;
 
 use self::facts::{FactStore, FactTable};
-use self::rows::{LineRow, StoredLine, add_to_sums};
-use super::TillReader;
+use self::rows::{LineRow, add_to_sums};
 use crate::checkpoints::Checkpoints;
 use crate::json_rows::insert_rows;
-use crate::store::{AsOf, Batch, ViewError};
+use crate::store::Batch;
 use crate::tables::{
     BUSY_REPORTING_BATCH_INTERVAL, FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables,
     clear_before_replay,
 };
-use crate::view_queries::{decode_id, decode_json, decode_rows, fetch_rows, id_texts, with_checkpoint};
 
 pub(crate) const TILL_TABLES: &[&str] = &["analytics.till", "analytics.till_facts", "analytics.films"];
 
@@ -126,53 +121,4 @@ pub(crate) fn plans_in(event: &Event) -> Vec<(&PlanName, &Plan)> {
     } else {
         Vec::new()
     }
-}
-
-#[async_trait]
-impl TillReader for PostgresTill {
-    async fn till(
-        &self,
-        openings: &[OpeningId],
-        partition: Partition,
-        days: &RangeInclusive<BusinessDay>,
-    ) -> Result<AsOf<Vec<(OpeningId, TillLine)>>, ViewError> {
-        // The days are compared as text, because Postgres cannot parse the earliest `BusinessDay`.
-        let query = with_checkpoint!(
-            "till",
-            r#"SELECT true AS found, opening, to_json(till)::text AS line
-               FROM analytics.till WHERE opening = ANY($2) AND to_char(day, 'YYYY-MM-DD') COLLATE "C" BETWEEN $3 AND $4"#
-        );
-        let query = query.bind(partition.cast_signed()).bind(id_texts(openings));
-        let query = query.bind(days.start().to_string()).bind(days.end().to_string());
-        decode_rows(fetch_rows(&self.checkpoints.pool, query).await?, |rows| {
-            rows.iter().map(line_from_row).collect()
-        })
-    }
-
-    async fn till_openings(
-        &self,
-        partition: Partition,
-        days: &RangeInclusive<BusinessDay>,
-    ) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
-        /// Postgres cannot parse an earlier day in this notation.
-        const FIRST_DAY: BusinessDay = BusinessDay::constant(1, 1, 1);
-
-        let query = with_checkpoint!(
-            "till",
-            "SELECT DISTINCT true AS found, opening FROM analytics.till
-             WHERE partition = $1 AND day BETWEEN $2::date AND $3::date"
-        );
-        let [first, last] = [*days.start(), *days.end()].map(|day| day.max(FIRST_DAY).to_string());
-        let rows =
-            fetch_rows(&self.checkpoints.pool, query.bind(partition.cast_signed()).bind(first).bind(last))
-                .await?;
-        decode_rows(rows, |rows| {
-            rows.iter().map(|row| decode_id(OpeningId::new(row.try_get("opening")?))).collect()
-        })
-    }
-}
-
-fn line_from_row(row: &PgRow) -> Result<(OpeningId, TillLine), sqlx::Error> {
-    let line: StoredLine = decode_json(row.try_get("line")?)?;
-    Ok((decode_id(OpeningId::new(row.try_get("opening")?))?, line.into()))
 }

@@ -4,18 +4,24 @@
 #[cfg(feature = "xlsx")]
 mod workbook;
 
+use std::iter;
+use std::pin::pin;
+
 use axum::body::Body;
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
+use futures::{Stream, TryStreamExt, stream};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use tokio::sync::mpsc;
 use usher_events::plan::Money;
 use usher_events::time::Timestamp;
 use usher_http::problem::Problem;
+use usher_text::user_text::guard_formula;
 
 /// The UTF-16LE byte order mark with which a file starts.
 pub(crate) const UTF16_BOM: [u8; 2] = [0xff, 0xfe];
-/// The maximum number of rows in a workbook, which cannot be streamed and must fit in memory.
+/// The maximum number of rows in a workbook, whose compressed file is kept in memory until it is complete.
 const MAX_XLSX_ROWS: u64 = 200_000;
 const XLSX_MEDIA_TYPE: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
@@ -28,7 +34,7 @@ pub(crate) enum ResponseFormat {
     Xlsx,
 }
 
-/// A complete table, to be downloaded as one file.
+/// A table, to be downloaded as one file.
 pub(crate) struct Table {
     /// The name of the sheet, and of the file without its extension.
     pub(crate) name: &'static str,
@@ -47,20 +53,43 @@ impl Table {
     }
 
     pub(crate) async fn into_xlsx(self) -> Result<Response, Problem> {
-        check_xlsx_size(self.rows.len() as u64)?;
+        self.into_xlsx_with(stream::empty()).await
+    }
+
+    /// Appends `pages` of rows, which are compressed as they arrive.
+    pub(crate) async fn into_xlsx_with(
+        self,
+        pages: impl Stream<Item = Result<Vec<Vec<String>>, Problem>>,
+    ) -> Result<Response, Problem> {
+        let mut row_count = self.rows.len() as u64;
+        check_xlsx_size(row_count)?;
         let file_name = format!("{}.xlsx", self.name);
-        let written = tokio::task::spawn_blocking(move || write_xlsx(self)).await;
-        Ok(attachment(XLSX_MEDIA_TYPE, &file_name, written.map_err(Problem::internal)??.into()))
+
+        let (sender, mut receiver) = mpsc::channel::<Vec<Vec<String>>>(1);
+        let more_rows = iter::from_fn(move || receiver.blocking_recv()).flatten();
+        let written = tokio::task::spawn_blocking(move || write_xlsx(self, more_rows));
+
+        let mut pages = pin!(pages);
+        while let Some(page) = pages.try_next().await? {
+            row_count += page.len() as u64;
+            check_xlsx_size(row_count)?;
+            if sender.send(page).await.is_err() {
+                break;
+            }
+        }
+        drop(sender);
+
+        Ok(attachment(XLSX_MEDIA_TYPE, &file_name, written.await.map_err(Problem::internal)??.into()))
     }
 }
 
 #[cfg(feature = "xlsx")]
-fn write_xlsx(table: Table) -> Result<Vec<u8>, Problem> {
-    workbook::write(table).map_err(Problem::internal)
+fn write_xlsx(table: Table, more_rows: impl Iterator<Item = Vec<String>>) -> Result<Vec<u8>, Problem> {
+    workbook::write(table, more_rows).map_err(Problem::internal)
 }
 
 #[cfg(not(feature = "xlsx"))]
-fn write_xlsx(_: Table) -> Result<Vec<u8>, Problem> {
+fn write_xlsx(_: Table, _: impl Iterator<Item = Vec<String>>) -> Result<Vec<u8>, Problem> {
     Err(Problem::invalid("format", "this build has no xlsx; use `csv`, or `cargo build --release`"))
 }
 
@@ -91,8 +120,7 @@ fn attachment(media_type: &str, file_name: &str, body: Body) -> Response {
 /// Encodes one row. Text that would be evaluated as a formula is prefixed with an apostrophe.
 pub(crate) fn encode_row(cells: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<u8> {
     let cell = |text: &str| {
-        let is_formula = text.starts_with(['=', '+', '-', '@', '\t', '\r']);
-        let text = if is_formula { format!("'{text}") } else { text.to_owned() };
+        let text = guard_formula(text);
         let is_plain = !text.contains(['\t', '"', '\r', '\n']);
         if is_plain { text } else { format!("\"{}\"", text.replace('"', "\"\"")) }
     };
@@ -137,9 +165,9 @@ mod tests {
 
     #[test]
     fn formulas_quotes_and_line_breaks_in_cells_are_escaped() {
-        let bytes = encode_row(["=1+1", "좌석 \"A\"", "G7\nG8", "x"]);
+        let bytes = encode_row(["=1+1", "좌석 \"A\"", "G7\nG8", "x", "  @A1"]);
         let units: Vec<u16> = bytes.chunks(2).map(|pair| u16::from_le_bytes([pair[0], pair[1]])).collect();
         let text = String::from_utf16(&units).unwrap();
-        assert_eq!(text, "'=1+1\t\"좌석 \"\"A\"\"\"\t\"G7\nG8\"\tx\r\n");
+        assert_eq!(text, "'=1+1\t\"좌석 \"\"A\"\"\"\t\"G7\nG8\"\tx\t'  @A1\r\n");
     }
 }

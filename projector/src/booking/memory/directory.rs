@@ -16,11 +16,13 @@ use usher_log::Partition;
 
 use super::MemoryBookings;
 use super::bookings::{BookingSummary, Bookings};
+use super::till::on_days;
 use crate::directory::{
-    BookingSearch, DirectoryEntries, DirectoryEntry, DirectoryProgress, DirectoryReader, OpeningSelection,
-    SlotFilter, TimetableSlot,
+    BookingSearch, DirectoryEntries, DirectoryEntry, DirectoryProgress, DirectoryReader, KeyTillFilter,
+    OpeningSelection, SlotFilter, TimetableSlot,
 };
 use crate::store::{PositionedEvent, ViewError};
+use crate::till::TillSource;
 
 /// One opening's part of the directory.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -88,6 +90,24 @@ impl BookingSummary {
     }
 }
 
+impl MemoryBookings {
+    fn for_each_key_line(
+        &self,
+        days: &RangeInclusive<BusinessDay>,
+        filter: &KeyTillFilter,
+        mut visit: impl FnMut(&OpeningId, &KeyTillLine),
+    ) -> Result<(), ViewError> {
+        let matches = |it: &&KeyTillLine| match filter {
+            KeyTillFilter::Venues(venues) => venues.contains(it.line.venue.as_deref().unwrap_or_default()),
+            KeyTillFilter::Keys(keys) => keys.contains(&it.key),
+        };
+        self.for_each_summary(None, |opening, summary| {
+            let lines = on_days(summary.key_till.lines(), days, |it| it.line.day);
+            lines.iter().filter(matches).for_each(|it| visit(opening, it));
+        })
+    }
+}
+
 impl Bookings {
     fn has_match(&self, BookingSearch { booking, reference, payment }: &BookingSearch) -> bool {
         booking.is_some_and(|booking| self.bookings.contains_key(&booking))
@@ -148,15 +168,25 @@ impl DirectoryReader for MemoryBookings {
         Ok(found)
     }
 
+    async fn key_till_sources(
+        &self,
+        days: &RangeInclusive<BusinessDay>,
+        filter: &KeyTillFilter,
+    ) -> Result<BTreeSet<(TillSource, String)>, ViewError> {
+        let mut sources = BTreeSet::new();
+        self.for_each_key_line(days, filter, |opening, it| {
+            sources.insert((TillSource::of(opening, &it.line), it.key.clone()));
+        })?;
+        Ok(sources)
+    }
+
     async fn key_till(
         &self,
-        openings: &[OpeningId],
         days: &RangeInclusive<BusinessDay>,
-    ) -> Result<Vec<KeyTillLine>, ViewError> {
+        filter: &KeyTillFilter,
+    ) -> Result<Vec<(OpeningId, KeyTillLine)>, ViewError> {
         let mut lines = Vec::new();
-        self.for_each_summary(Some(openings), |_, summary| {
-            lines.extend(summary.key_till.lines().iter().filter(|it| days.contains(&it.line.day)).cloned());
-        })?;
+        self.for_each_key_line(days, filter, |opening, it| lines.push((opening.clone(), it.clone())))?;
         Ok(lines)
     }
 }

@@ -1,5 +1,6 @@
 //! Keeps the till of an opening in memory.
 
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use async_trait::async_trait;
@@ -9,14 +10,16 @@ use usher_events::metadata::Metadata;
 use usher_events::plan::Money;
 use usher_events::prices::Fares;
 use usher_events::till::{SaleFacts, ShowingPayment, TillLine, Venue};
+use usher_events::venues::name_key;
 use usher_log::Partition;
+use usher_log::record::Offset;
 
 use super::super::BookingView;
 use super::super::payments::refund_payment_place;
 use super::MemoryBookings;
 use super::bookings::Bookings;
-use crate::store::{AsOf, Checkpoint, PositionedEvent, ViewError};
-use crate::till::TillReader;
+use crate::store::{AsOf, PositionedEvent, ViewError};
+use crate::till::{TillReader, TillSource};
 
 impl Bookings {
     /// Adds the money that an event moves. Its other changes must have been applied.
@@ -53,35 +56,58 @@ impl SaleFacts for Bookings {
     }
 }
 
+/// Returns the part of `lines`, which are sorted by `day_of`, that is on `days`.
+pub(super) fn on_days<'a, Line>(
+    lines: &'a [Line],
+    days: &RangeInclusive<BusinessDay>,
+    day_of: impl Fn(&Line) -> BusinessDay,
+) -> &'a [Line] {
+    let from_first = &lines[lines.partition_point(|line| day_of(line) < *days.start())..];
+    &from_first[..from_first.partition_point(|line| day_of(line) <= *days.end())]
+}
+
 #[async_trait]
 impl TillReader for MemoryBookings {
     async fn till(
         &self,
-        openings: &[OpeningId],
+        opening: &OpeningId,
         partition: Partition,
-        days: &RangeInclusive<BusinessDay>,
-    ) -> Result<AsOf<Vec<(OpeningId, TillLine)>>, ViewError> {
-        let Checkpoint { position, takeover, .. } = self.current_checkpoint(partition)?;
-        let mut lines = Vec::new();
-        for opening in openings {
-            self.read_summary(opening, partition, |summary| {
-                let all = summary.into_iter().flat_map(|summary| summary.till.lines());
-                lines.extend(
-                    all.filter(|line| days.contains(&line.day)).map(|line| (opening.clone(), line.clone())),
-                );
-            })?;
-        }
-        Ok(AsOf { position, takeover, value: lines })
+    ) -> Result<AsOf<Vec<TillLine>>, ViewError> {
+        self.read_summary(opening, partition, |summary| {
+            summary.map(|summary| summary.till.lines().to_vec()).unwrap_or_default()
+        })
     }
 
-    async fn till_openings(
+    async fn till_positions(&self, _: u32) -> Result<Vec<Offset>, ViewError> {
+        Ok(self.partition_positions().map(|(_, position)| position).collect())
+    }
+
+    async fn till_sources(
         &self,
-        partition: Partition,
         days: &RangeInclusive<BusinessDay>,
-    ) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
-        self.openings_where(partition, |summary| {
-            let latest_first = summary.till.lines().iter().rev();
-            latest_first.take_while(|line| line.day >= *days.start()).any(|line| line.day <= *days.end())
-        })
+        venue_key: Option<&str>,
+    ) -> Result<BTreeSet<TillSource>, ViewError> {
+        let mut sources = BTreeSet::new();
+        self.for_each_summary(None, |opening, summary| {
+            let lines = on_days(summary.till.lines(), days, |line| line.day);
+            sources.extend(lines.iter().map(|line| TillSource::of(opening, line)));
+        })?;
+
+        sources.retain(|source| venue_key.is_none_or(|key| key == name_key(&source.venue)));
+        Ok(sources)
+    }
+
+    async fn till_lines(
+        &self,
+        days: &RangeInclusive<BusinessDay>,
+        venues: &BTreeSet<String>,
+    ) -> Result<Vec<(OpeningId, TillLine)>, ViewError> {
+        let is_wanted = |line: &&TillLine| venues.contains(line.venue.as_deref().unwrap_or_default());
+        let mut found = Vec::new();
+        self.for_each_summary(None, |opening, summary| {
+            let lines = on_days(summary.till.lines(), days, |line| line.day);
+            found.extend(lines.iter().filter(is_wanted).map(|line| (opening.clone(), line.clone())));
+        })?;
+        Ok(found)
     }
 }

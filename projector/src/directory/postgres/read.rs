@@ -6,21 +6,22 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use serde::de::DeserializeOwned;
-use sqlx::Row;
 use usher_events::calendar::BusinessDay;
 use usher_events::ids::OpeningId;
 use usher_events::till::KeyTillLine;
 use usher_log::Partition;
 
 use super::super::{
-    BookingSearch, DirectoryEntries, DirectoryProgress, DirectoryReader, OpeningSelection, SlotFilter,
-    TimetableSlot,
+    BookingSearch, DirectoryEntries, DirectoryProgress, DirectoryReader, KeyTillFilter, OpeningSelection,
+    SlotFilter, TimetableSlot,
 };
 use super::PostgresDirectory;
-use crate::checkpoints::{to_bigint, view_error};
+use crate::checkpoints::to_bigint;
 use crate::store::ViewError;
+use crate::till::TillSource;
+use crate::till::postgres::read::query_on_days;
 use crate::till::postgres::rows::StoredLine;
-use crate::view_queries::{Query, decode_json, id_texts};
+use crate::view_queries::{Query, fetch_json, id_texts};
 
 const PROGRESS_SQL: &str = "
     SELECT json_build_array(partition, coalesce(max(position) FILTER (WHERE projection = 'directory'), 0),
@@ -36,7 +37,8 @@ const SLOTS_SQL: &str = "
         FROM directory_showings shown, LATERAL (
             SELECT hall, hall_key FROM directory_halls WHERE opening = shown.opening AND plan = shown.plan LIMIT 1
         ) halls
-        WHERE opening = ANY($1) AND NOT cancelled AND ($2 IS NULL OR venue_key = ANY($2)) AND ($3 IS NULL OR hall_key = $3)
+        WHERE opening = ANY($1) AND NOT cancelled AND ($2::text[] IS NULL OR venue_key = ANY((SELECT analytics.short_keys($2))::text[]))
+              AND ($3::text IS NULL OR hall_key = (SELECT analytics.short_key($3)))
               AND ($4 IS NULL OR external_id = ANY($4)) AND coalesce(ends_at, starts_at) >= $5 AND starts_at <= $6
         LIMIT $7
     ) slot";
@@ -51,10 +53,34 @@ const SEARCH_SQL: &str = r#"
         UNION SELECT opening FROM refunds WHERE opening = ANY($1) AND lower(payment_reference COLLATE "C") = $4
     ) found"#;
 
-/// The days are compared as text, because Postgres cannot parse the earliest `BusinessDay`.
-const KEY_TILL_SQL: &str = r#"
-    SELECT json_build_array(key_name, key_till)::text
-    FROM analytics.key_till WHERE opening = ANY($1) AND to_char(day, 'YYYY-MM-DD') COLLATE "C" BETWEEN $2 AND $3"#;
+/// The rows that match the parameters of [`key_till_query`].
+macro_rules! matching_key_till {
+    () => {
+        "analytics.key_till WHERE day BETWEEN $1::date AND $2::date
+         AND ($3::text[] IS NULL OR venue = ANY((SELECT analytics.short_keys($3))::text[])) AND ($4::text[] IS NULL OR key_name = ANY($4))"
+    };
+}
+
+const KEY_TILL_SOURCES_SQL: &str = concat!(
+    "SELECT json_build_array(opening, venue, key_name)::text
+     FROM (SELECT DISTINCT opening, coalesce(whole_venue, venue) AS venue, key_name FROM ",
+    matching_key_till!(),
+    ") sources"
+);
+const KEY_TILL_SQL: &str =
+    concat!("SELECT json_build_array(opening, key_name, key_till)::text FROM ", matching_key_till!());
+
+fn key_till_query(
+    sql: &'static str,
+    days: &RangeInclusive<BusinessDay>,
+    filter: &KeyTillFilter,
+) -> Query<'static> {
+    let (venues, keys) = match filter {
+        KeyTillFilter::Venues(venues) => (Some(Vec::from_iter(venues)), None),
+        KeyTillFilter::Keys(keys) => (None, Some(Vec::from_iter(keys))),
+    };
+    query_on_days(sql, days).bind(venues).bind(keys)
+}
 
 macro_rules! entries_where {
     ($condition:literal) => {
@@ -66,10 +92,8 @@ macro_rules! entries_where {
 }
 
 impl PostgresDirectory {
-    /// Runs a query whose rows are JSON texts. It is planned each time, because a generic plan would use no index.
     async fn fetch<T: DeserializeOwned>(&self, query: Query<'_>) -> Result<Vec<T>, ViewError> {
-        let rows = query.persistent(false).fetch_all(&self.checkpoints.pool).await.map_err(view_error)?;
-        rows.iter().map(|row| row.try_get(0).and_then(decode_json).map_err(view_error)).collect()
+        fetch_json(&self.checkpoints.pool, query).await
     }
 }
 
@@ -85,7 +109,9 @@ impl DirectoryReader for PostgresDirectory {
     async fn entries(&self, selection: OpeningSelection<'_>) -> Result<DirectoryEntries, ViewError> {
         let query = match selection {
             OpeningSelection::CurrentAt(now) => entries_where!("current_until >= $1").bind(now.0),
-            OpeningSelection::AtVenue(key) => entries_where!("venue_keys && ARRAY[$1, '']").bind(key),
+            OpeningSelection::AtVenue(key) => {
+                entries_where!("venue_keys && ARRAY[analytics.short_key($1), '']").bind(key)
+            }
             OpeningSelection::Named(openings) => entries_where!("opening = ANY($1)").bind(id_texts(openings)),
         };
         Ok(self.fetch(query).await?.into_iter().map(|(opening, entry)| (opening, Arc::new(entry))).collect())
@@ -116,14 +142,25 @@ impl DirectoryReader for PostgresDirectory {
         self.fetch::<OpeningId>(query).await.map(BTreeSet::from_iter)
     }
 
+    async fn key_till_sources(
+        &self,
+        days: &RangeInclusive<BusinessDay>,
+        filter: &KeyTillFilter,
+    ) -> Result<BTreeSet<(TillSource, String)>, ViewError> {
+        let rows = self.fetch(key_till_query(KEY_TILL_SOURCES_SQL, days, filter)).await?;
+        Ok(rows.into_iter().map(|(opening, venue, key)| (TillSource { opening, venue }, key)).collect())
+    }
+
     async fn key_till(
         &self,
-        openings: &[OpeningId],
         days: &RangeInclusive<BusinessDay>,
-    ) -> Result<Vec<KeyTillLine>, ViewError> {
-        let query = sqlx::query(KEY_TILL_SQL).bind(id_texts(openings));
-        let rows: Vec<(String, StoredLine)> =
-            self.fetch(query.bind(days.start().to_string()).bind(days.end().to_string())).await?;
-        Ok(rows.into_iter().map(|(key, line)| KeyTillLine { key, line: line.into() }).collect())
+        filter: &KeyTillFilter,
+    ) -> Result<Vec<(OpeningId, KeyTillLine)>, ViewError> {
+        let rows: Vec<(OpeningId, String, StoredLine)> =
+            self.fetch(key_till_query(KEY_TILL_SQL, days, filter)).await?;
+        Ok(rows
+            .into_iter()
+            .map(|(opening, key, line)| (opening, KeyTillLine { key, line: line.into() }))
+            .collect())
     }
 }

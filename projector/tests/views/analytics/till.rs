@@ -11,6 +11,7 @@ use usher_audit::validation::LogValidator;
 use usher_events::calendar::BusinessDay;
 use usher_events::ids::OpeningId;
 use usher_events::till::Till;
+use usher_events::venues::venue_key;
 use usher_log::record::StoredRecord;
 use usher_opening::{Command, ShowingPatch};
 use usher_projector::booking::memory::MemoryBookings;
@@ -20,7 +21,7 @@ use usher_projector::booking::{BookingFilter, BookingReader, RefundFilter, Refun
 use usher_projector::checkpoints::migrate;
 use usher_projector::page::Paging;
 use usher_projector::store::Store;
-use usher_projector::till::{PostgresTill, TillReader};
+use usher_projector::till::{PostgresTill, TillReader, TillSource};
 use usher_projector::validation::validate_records;
 use usher_testing::seed_count;
 use usher_testing::simulated_sale::{opening, staff};
@@ -45,21 +46,29 @@ pub(crate) async fn catch_up(store: &dyn Store, log: &[StoredRecord]) {
     }
 }
 
-async fn till_in_view(view: &dyn TillReader, opening: OpeningId) -> Value {
-    let all_days = BusinessDay::MIN..=BusinessDay::MAX;
-    let found = view.till(&[opening], 0, &all_days).await.unwrap();
-    for (opening, line) in &found.value {
+pub(crate) async fn till_in_view(view: &dyn TillReader, opening: OpeningId) -> Value {
+    let found = view.till(&opening, 0).await.unwrap().value;
+    for line in &found {
+        let day = line.day..=line.day;
+        let source = TillSource::of(&opening, line);
+        let at_venue = view.till_sources(&day, Some(&venue_key(line.venue.as_deref()))).await.unwrap();
+        assert!(at_venue.contains(&source), "{source:?} must be among {at_venue:?}");
+
+        let lines = view.till_lines(&day, &[source.venue].into()).await.unwrap();
+        let same_day_and_venue = found.iter().filter(|it| it.day == line.day && it.venue == line.venue);
         assert_eq!(
-            view.till_openings(0, &(line.day..=line.day)).await.unwrap().value,
-            std::slice::from_ref(opening)
+            Till::from_iter(lines.into_iter().map(|(_, it)| it)),
+            same_day_and_venue.cloned().collect()
         );
     }
-    if let Some(last_day) = found.value.iter().map(|(_, line)| line.day).max() {
+    if let Some(last_day) = found.iter().map(|line| line.day).max() {
         let later = last_day.tomorrow().unwrap()..=BusinessDay::MAX;
-        assert_eq!(view.till_openings(0, &later).await.unwrap().value, []);
+        assert_eq!(view.till_sources(&later, None).await.unwrap(), [].into());
     }
+    let all_days = BusinessDay::MIN..=BusinessDay::MAX;
+    assert_eq!(view.till_sources(&all_days, Some("nowhere")).await.unwrap(), [].into());
 
-    json!(found.value.into_iter().map(|(_, line)| line).collect::<Till>())
+    json!(Till::from_iter(found))
 }
 
 async fn till_in_sql(database: &PostgresDatabase) -> Value {

@@ -1,8 +1,9 @@
 //! The directory in Postgres gives the same results as the one in memory, which the API's tests use.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use usher_events::calendar::BusinessDay;
+use usher_events::halls::HallKey;
 use usher_events::ids::OpeningId;
 use usher_events::ledger;
 use usher_events::till::KeyTill;
@@ -11,7 +12,9 @@ use usher_log::record::StoredRecord;
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::directory::postgres::PostgresDirectory;
-use usher_projector::directory::{BookingSearch, DirectoryReader, OpeningSelection, SlotFilter};
+use usher_projector::directory::{
+    BookingSearch, DirectoryReader, KeyTillFilter, OpeningSelection, SlotFilter,
+};
 use usher_testing::seed_count;
 
 use crate::analytics::outcomes::random_log;
@@ -20,7 +23,7 @@ use crate::analytics::till::cinema::Cinema;
 use crate::support::servers::PostgresDatabase;
 
 /// Returns every booking id, reference and payment reference in `log`, including replaced ones.
-fn search_texts(log: &[StoredRecord]) -> BTreeSet<String> {
+pub(crate) fn search_texts(log: &[StoredRecord]) -> BTreeSet<String> {
     let mut texts = BTreeSet::from(["unknown".to_owned()]);
     for stored in log {
         for entry in ledger::entries(&stored.record.event().unwrap(), None) {
@@ -32,7 +35,7 @@ fn search_texts(log: &[StoredRecord]) -> BTreeSet<String> {
     texts
 }
 
-fn slot_filters(openings: &[OpeningId]) -> Vec<SlotFilter> {
+async fn slot_filters(directory: &dyn DirectoryReader, openings: &[OpeningId]) -> Vec<SlotFilter> {
     let all = || SlotFilter {
         openings: openings.to_vec(),
         venue_keys: None,
@@ -41,34 +44,57 @@ fn slot_filters(openings: &[OpeningId]) -> Vec<SlotFilter> {
         period: Timestamp(0)..=Timestamp(i64::MAX),
         limit: 100,
     };
-    vec![
+    let mut filters = vec![
         all(),
         SlotFilter { venue_keys: Some(vec![String::new()]), ..all() },
         SlotFilter { hall_key: Some("hall1".into()), ..all() },
         SlotFilter { hall_key: Some("hall9".into()), ..all() },
         SlotFilter { external_ids: Some(["unknown".into()].into()), ..all() },
         SlotFilter { period: Timestamp(0)..=Timestamp(1), ..all() },
-    ]
+    ];
+
+    let slots = directory.slots(&all()).await.unwrap();
+    let halls = BTreeSet::from_iter(slots.iter().map(|slot| HallKey::new(slot.venue.as_deref(), &slot.hall)));
+    for HallKey { venue, hall } in halls {
+        filters.push(SlotFilter { venue_keys: Some(vec![venue]), hall_key: Some(hall), ..all() });
+    }
+    filters
 }
 
-async fn results(
+pub(crate) async fn results(
     directory: &dyn DirectoryReader,
     openings: &[OpeningId],
     texts: &BTreeSet<String>,
 ) -> Vec<String> {
-    let till = directory.key_till(openings, &(BusinessDay::MIN..=BusinessDay::MAX)).await.unwrap();
-    let mut results =
-        vec![format!("{:?} {:?}", KeyTill::from_iter(till), directory.progress().await.unwrap())];
+    let mut results = vec![format!("{:?}", directory.progress().await.unwrap())];
 
-    for selection in [
+    let entries = directory.entries(OpeningSelection::Named(openings)).await.unwrap();
+    let venues = BTreeMap::from_iter(entries.values().flat_map(|entry| entry.venues.clone()));
+    let spellings = venues.values().map(|venue| venue.name.clone()).chain([String::new()]);
+    let at_venues = KeyTillFilter::Venues(spellings.collect());
+    let days = BusinessDay::MIN..=BusinessDay::MAX;
+    let keys = directory.key_till_sources(&days, &at_venues).await.unwrap().into_iter().map(|(_, key)| key);
+    let keys = BTreeSet::from_iter(keys);
+    for filter in [
+        at_venues,
+        KeyTillFilter::Keys(keys.first().cloned().into_iter().collect()),
+        KeyTillFilter::Keys(keys),
+    ] {
+        let lines = directory.key_till(&days, &filter).await.unwrap().into_iter().map(|(_, line)| line);
+        let sources = directory.key_till_sources(&days, &filter).await.unwrap();
+        results.push(format!("{sources:?} {:?}", KeyTill::from_iter(lines)));
+    }
+
+    let selections = [
         OpeningSelection::Named(openings),
         OpeningSelection::AtVenue("gangnam"),
         OpeningSelection::CurrentAt(Timestamp(0)),
         OpeningSelection::CurrentAt(Timestamp(i64::MAX)),
-    ] {
+    ];
+    for selection in selections.into_iter().chain(venues.keys().map(|key| OpeningSelection::AtVenue(key))) {
         results.push(format!("{selection:?} {:?}", directory.entries(selection).await.unwrap()));
     }
-    for filter in slot_filters(openings) {
+    for filter in slot_filters(directory, openings).await {
         let mut slots = directory.slots(&filter).await.unwrap();
         slots.sort_by_key(|slot| (slot.opening.clone(), slot.showing.clone()));
         results.push(format!("{filter:?} {slots:?}"));
