@@ -3,6 +3,7 @@
 pub(crate) mod directory;
 pub(crate) mod every_event;
 mod exchanges;
+mod extreme_values;
 pub(crate) mod hall_history;
 pub(crate) mod ignored;
 pub(crate) mod many_showings;
