@@ -160,6 +160,35 @@ async fn a_query_for_one_day_or_showing_does_not_read_the_other_showings_booking
 }
 
 #[tokio::test]
+async fn a_query_for_one_day_does_not_read_the_other_days_showings() {
+    let (database, role, analyst) = database_with_analyst().await;
+    let add_showings = |first: u32, last: u32| {
+        let insert = format!(
+            "INSERT INTO analytics.changes (opening, partition, at_offset, nth, at, what, body)
+             SELECT opening, partition, at_offset + 1000 * n, nth, at, what,
+                    body || jsonb_build_object('showing', 'later-' || n, 'starts_at', 4e12::bigint + n * 86400000::bigint)
+             FROM analytics.changes, generate_series({first}, {last}) n WHERE what = 'Showing' AND body ->> 'showing' = 'evening'"
+        );
+        [insert, "ANALYZE".to_owned()]
+    };
+    execute_all(&database.pool, &add_showings(1, 50)).await;
+
+    let day = "SELECT business_day::text FROM showings_v2 WHERE opening = 'copy-1' AND showing = 'evening'";
+    let day: String = sqlx::query_scalar(day).fetch_one(&analyst).await.unwrap();
+    let queries = ["booked_seats_v3", "showings_v2"]
+        .map(|view| format!("SELECT * FROM {view} WHERE business_day = '{day}'"));
+    let before = rows_read_by_each(&analyst, &queries).await;
+    execute_all(&database.pool, &add_showings(51, 500)).await;
+
+    for (query, rows) in rows_read_by_each(&analyst, &queries).await {
+        assert!(rows < before[&query] + 20 * 50, "{query}: rows read grew from {} to {rows}", before[&query]);
+    }
+    analyst.close().await;
+    drop_role(&database, &role).await;
+    database.remove().await;
+}
+
+#[tokio::test]
 async fn estimates_read_each_visitor_once_however_long_the_sale_lasts() {
     const VISITORS: i64 = 3_000;
     let database = PostgresDatabase::new().await;
