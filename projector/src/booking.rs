@@ -226,6 +226,14 @@ pub trait BookingReader: Send + Sync + 'static {
         plan: &PlanName,
     ) -> Result<AsOf<Option<Plan>>, ViewError>;
 
+    /// Returns the name of each of these plans' halls, without reading their seats. Unknown plans are left out.
+    async fn hall_names(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        plans: &[PlanName],
+    ) -> Result<AsOf<BTreeMap<PlanName, String>>, ViewError>;
+
     /// Returns all seats of a showing.
     async fn seats(
         &self,

@@ -127,6 +127,19 @@ impl BookingReader for MemoryBookings {
         self.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
+    async fn hall_names(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        plans: &[PlanName],
+    ) -> Result<AsOf<BTreeMap<PlanName, String>>, ViewError> {
+        self.read_opening(opening, partition, |bookings| {
+            let name_of = |plan| Some(bookings?.houses.get(plan)?.plan.seating.name.clone());
+            plans.iter().filter_map(|plan| Some((plan.clone(), name_of(plan)?))).collect()
+        })
+        .await
+    }
+
     async fn seats(
         &self,
         opening: &OpeningId,

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use futures::{StreamExt, TryStreamExt, stream};
 use serde::Serialize;
 use serde_json::value::RawValue;
 use sha2::{Digest, Sha256};
@@ -16,10 +15,7 @@ use usher_log::Partition;
 use utoipa::ToSchema;
 
 use crate::seats::only::ShowingFilter;
-use crate::state::QueryState;
-
-/// Maximum number of plans that are read concurrently for their halls' names.
-const MAX_CONCURRENT_READS: usize = 4;
+use crate::state::{QueryState, view_unavailable};
 
 /// A showing.
 #[derive(Serialize, ToSchema)]
@@ -243,16 +239,16 @@ impl QueryState {
         names: ShownNames,
         previous: Option<&ShowingList>,
     ) -> Result<ShowingList, Problem> {
-        let plans: BTreeSet<_> = showings.iter().map(|showing| showing.plan.clone()).collect();
-        let hall_name = |plan: PlanName| async move {
-            let name = match previous.and_then(|previous| previous.hall_names.get(&plan)) {
-                Some(known) => Some(known.clone()),
-                None => self.plan_summary(opening, partition, &plan).await?.hall_name.clone(),
-            };
-            Ok::<_, Problem>(name.map(|name| (plan, name)))
-        };
-        let hall_names: Vec<_> =
-            stream::iter(plans).map(hall_name).buffer_unordered(MAX_CONCURRENT_READS).try_collect().await?;
-        ShowingList::new(showings, hall_names.into_iter().flatten().collect(), names)
+        let mut hall_names = previous.map(|previous| previous.hall_names.clone()).unwrap_or_default();
+        let plans = BTreeSet::from_iter(showings.iter().map(|showing| &showing.plan));
+        let missing =
+            Vec::from_iter(plans.into_iter().filter(|plan| !hall_names.contains_key(plan)).cloned());
+
+        if !missing.is_empty() {
+            let found =
+                self.bookings.hall_names(opening, partition, &missing).await.map_err(view_unavailable)?;
+            hall_names.extend(found.value);
+        }
+        ShowingList::new(showings, hall_names, names)
     }
 }

@@ -158,6 +158,23 @@ impl BookingReader for PostgresBookings {
         decode_rows(rows, |rows| rows.first().map(|row| decode_json(row.try_get("body")?)).transpose())
     }
 
+    async fn hall_names(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        plans: &[PlanName],
+    ) -> Result<AsOf<BTreeMap<PlanName, String>>, ViewError> {
+        let query = with_checkpoint!(
+            "SELECT true AS found, plan, coalesce(body #>> '{seating,name}', '') AS hall
+             FROM plans WHERE opening = $2 AND plan = ANY($3)"
+        );
+        let plans = Vec::from_iter(plans.iter().map(PlanName::as_str));
+        let rows = self.fetch(query.bind(partition.cast_signed()).bind(opening.as_str()).bind(plans)).await?;
+        decode_rows(rows, |rows| {
+            rows.iter().map(|row| Ok((plan_from_row(row)?, row.try_get("hall")?))).collect()
+        })
+    }
+
     async fn seats(
         &self,
         opening: &OpeningId,

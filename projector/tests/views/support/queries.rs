@@ -88,6 +88,8 @@ impl QuerySet {
                 view.shown_names(opening, PARTITION, u64::MAX).await.unwrap()
             ));
             Self::query_booking_lists(view, opening, &mut lines).await;
+            let plans = Vec::from_iter(ids.plans.iter().cloned());
+            lines.push(format!("{opening} {:?}", view.hall_names(opening, PARTITION, &plans).await.unwrap()));
             for plan in &ids.plans {
                 lines.push(format!("{opening} {:?}", view.plan(opening, PARTITION, plan).await.unwrap()));
             }

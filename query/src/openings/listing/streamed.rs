@@ -26,8 +26,7 @@ use crate::state::QueryState;
 use crate::views::after::AfterParam;
 
 const OPENINGS_PER_PAGE: usize = 4;
-/// A page is followed by a pause of this many times its own duration. All long lists together thus take a third of a core.
-const PAUSE_FACTOR: u32 = 2;
+/// A page is followed by a pause of its own duration, up to this. All long lists together thus take half a core.
 const MAX_PAUSE: Duration = Duration::from_secs(1);
 
 /// When the next page of any long list may be read.
@@ -41,7 +40,7 @@ impl Turns {
 
         let started_at = Instant::now();
         let result = read.await;
-        *next_at = Some(Instant::now() + MAX_PAUSE.min(started_at.elapsed() * PAUSE_FACTOR));
+        *next_at = Some(Instant::now() + MAX_PAUSE.min(started_at.elapsed()));
         result
     }
 }
