@@ -4,11 +4,10 @@
 //     PAGES_BINARY=target/release/usher node benches/chain.mjs serve
 //     PAGES_BINARY=target/release/usher compose/stack run -- node benches/chain.mjs roles
 
-import assert from "node:assert/strict";
 import { launchBrowser } from "../web/tests/support/index.mjs";
 import { ROUNDS, median, record } from "./chain/figures.mjs";
 import { measureJoins, measureOpenScreens, measureRequests, recordScreens } from "./chain/full-house.mjs";
-import { addYear, addYearOfShowings, daysRevenueSeconds, sellOrdinaryDay, tillMs } from "./chain/history.mjs";
+import { addYear, daysRevenueSeconds, sellOrdinaryDay, tillMs } from "./chain/history.mjs";
 import { Installation, range, venueName } from "./chain/installation.mjs";
 import { buyAll, concertWishes } from "./chain/sale.mjs";
 import { SCREENS } from "./chain/screens.mjs";
@@ -51,29 +50,21 @@ async function compareScreens(large, small) {
 }
 
 /** @param {Installation} large */
-async function measureWholeList(large) {
-  const [before] = large.usage;
-  const startedAt = performance.now();
-  const { openings } = await (await fetch(`${large.service.base}/v1/openings`)).json();
-  const seconds = (performance.now() - startedAt) / 1_000;
-
-  const [after] = large.usage;
-  assert.equal(openings.length, 4 * LARGE + 1);
-  record("The whole list of openings: time", seconds, "s");
-  record("The whole list of openings: load", (after.cpuSeconds - before.cpuSeconds) / seconds, "cores");
-  record("The whole list of openings: added memory", after.megabytes - before.megabytes, "MB");
+function medianRevenueSeconds(large) {
+  sql(large.name, "VACUUM ANALYZE");
+  return median(range(ROUNDS).map(() => daysRevenueSeconds(large)));
 }
 
 /** @param {Installation} large */
 async function measureFullHouse(large) {
   await sellOrdinaryDay(large);
-  const revenueBefore = HAS_ROLES ? daysRevenueSeconds(large) : 0;
+  const revenueBefore = HAS_ROLES ? medianRevenueSeconds(large) : 0;
   await large.publishConcert();
   const purchases = await buyAll(large, concertWishes(range(LARGE)));
   await large.catchUp();
   if (HAS_ROLES) {
     const what = "One day's revenue in SQL, with ten times the bookings on other days, against none";
-    record(what, daysRevenueSeconds(large), "s", { baseline: revenueBefore, at_most: 1.5 });
+    record(what, medianRevenueSeconds(large), "s", { baseline: revenueBefore, at_most: 1.5 });
   }
 
   await measureRequests(large, purchases);
@@ -85,10 +76,6 @@ async function measureFullHouse(large) {
   await addYear(large);
   const what = "The till after a year of openings, against the first month";
   record(what, await tillMs(large), "ms", { baseline: tillBefore, at_most: 1.5 });
-  if (!HAS_ROLES) return;
-
-  addYearOfShowings(large);
-  record("One day's revenue in SQL, with a year of showings", daysRevenueSeconds(large, 1), "s");
 }
 
 try {
@@ -105,7 +92,6 @@ try {
     );
   await small.service.stop();
 
-  await measureWholeList(large);
   await measureFullHouse(large);
 } finally {
   await browser.close();

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { inHours } from "../../web/tests/support/index.mjs";
-import { ROUNDS, median } from "./figures.mjs";
+import { median } from "./figures.mjs";
 import { range, venueName } from "./installation.mjs";
 import { buyAll, seatPairs, send } from "./sale.mjs";
 import { VENUE, VENUE_INDEX } from "./screens.mjs";
@@ -30,19 +30,21 @@ export async function sellOrdinaryDay(chain) {
   await chain.catchUp();
 }
 
-/** The seconds that the ordinary day's revenue takes, with the analyst role's settings. @param {Installation} chain */
-export function daysRevenueSeconds({ name }, rounds = ROUNDS) {
+/** The seconds that a query takes with the analyst role's settings. Its result must match `expected`.
+ * @param {Installation} chain @param {string} query @param {RegExp} expected */
+export function analystSeconds({ name }, query, expected) {
+  const startedAt = performance.now();
+  assert.match(sql(name, "SET jit = off", "SET enable_seqscan = off", query), expected);
+  return (performance.now() - startedAt) / 1_000;
+}
+
+/** The seconds that the ordinary day's revenue takes. @param {Installation} chain */
+export function daysRevenueSeconds(chain) {
   const showing = `opening = '${VENUE}-w3' AND showing = '${ORDINARY_SHOWING}'`;
-  const day = sql(name, "VACUUM ANALYZE", `SELECT business_day FROM analytics.showings_v2 WHERE ${showing}`);
+  const day = sql(chain.name, `SELECT business_day FROM analytics.showings_v2 WHERE ${showing}`);
   const query = `SELECT venue, sum(paid) FROM analytics.booked_seats_v3
                  WHERE business_day = '${day}' AND cancelled_at IS NULL GROUP BY venue`;
-
-  const seconds = range(rounds).map(() => {
-    const startedAt = performance.now();
-    assert.match(sql(name, "SET jit = off", "SET enable_seqscan = off", query), new RegExp(VENUE));
-    return (performance.now() - startedAt) / 1_000;
-  });
-  return median(seconds);
+  return analystSeconds(chain, query, new RegExp(VENUE));
 }
 
 /** The milliseconds that one venue's till takes. @param {Installation} chain */
@@ -85,3 +87,17 @@ export const addYearOfShowings = ({ name }) =>
      SELECT opening, partition, at_offset, nth + n, at, what, body || jsonb_build_object('showing', 'past-' || n)
      FROM analytics.changes, generate_series(1, 244) n WHERE body ->> 'showing' = 'past' ORDER BY opening, n`,
   );
+
+/** Gives each day of each past week an online and a venue line in the till. @param {Installation} chain */
+export const addYearOfTakings = ({ name }) =>
+  sql(
+    name,
+    `INSERT INTO analytics.till (opening, partition, day, venue, payment_place, currency, taken, paid_out)
+     SELECT opening, partition, analytics.moment((body ->> 'starts_at')::bigint)::date + n AS day, body ->> 'venue',
+            place, 'KRW', 9000000 + n, 14000 * n
+     FROM analytics.changes, generate_series(0, 6) n, unnest(ARRAY['online', 'venue']) place
+     WHERE body ->> 'showing' = 'past' ORDER BY day`,
+  );
+
+/** The query parameters of the till that covers the past weeks. */
+export const PAST_YEAR = `from=${inHours(-7 * 24 * (PAST_WEEKS + 2)).slice(0, 10)}&to=${inHours(-15 * 24).slice(0, 10)}`;

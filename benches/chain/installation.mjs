@@ -4,6 +4,7 @@
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import {
+  BINARY,
   OPERATOR_KEY,
   Service,
   createApiKey,
@@ -125,8 +126,8 @@ export class Installation {
   }
 
   /** @param {boolean} hasRoles @param {number} venueCount */
-  static async start(hasRoles, venueCount, name = `chain${venueCount}`) {
-    const service = await (hasRoles ? Service.startRoles(ownStores(name)) : Service.start());
+  static async start(hasRoles, venueCount, name = `chain${venueCount}`, binary = BINARY) {
+    const service = await (hasRoles ? Service.startRoles(ownStores(name), { binary }) : Service.start({}, { binary }));
     const installation = new Installation(service, hasRoles, venueCount, name);
 
     for (const venue of range(venueCount)) await installation.#addVenue(venue);
