@@ -807,7 +807,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a hall's seating plan, seat kinds and prices. Plans are immutable. */
+        /**
+         * Get a hall's seating plan, seat kinds and prices. Plans are immutable.
+         * @description A label in `details.blocked` reads `not for sale` if staff have typed the same text as the reason for a block, in any
+         *     opening. Staff read the exact text in `GET .../halls`.
+         */
         get: operations["plan"];
         /** Add a seating plan. */
         put: operations["add_plan"];
@@ -1591,6 +1595,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/sales-pause": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Resume sales in all openings after a restore. Safe to retry.
+         * @description It needs a key that may manage keys, because a restore can bring back revoked ones. An opening that staff have paused
+         *     stays paused.
+         */
+        delete: operations["resume_sales"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/schedule-checks": {
         parameters: {
             query?: never;
@@ -1981,6 +2006,8 @@ export interface components {
             /** @description The sales channel that made the sale, if any. `ticket` is then the channel's. */
             channel?: string | null;
             opening: string;
+            /** @description True for a load test's simulated sale, which only receivers with `rehearsals = true` get. Omitted if false. */
+            rehearsal?: boolean;
             /** @description The visitor's queue ticket. */
             ticket: string;
         };
@@ -1991,12 +2018,14 @@ export interface components {
             /** Format: uuid */
             hold: string;
             opening: string;
+            /** @description True for a load test's simulated sale, which only receivers with `rehearsals = true` get. Omitted if false. */
+            rehearsal?: boolean;
             /** @description The visitor's queue ticket. */
             ticket: string;
         };
         /** @description The showing and labels of the seats that a webhook is about. */
         AboutSeats: {
-            /** @description The label, ticket type and price of each seat. Omitted if the views were unavailable. */
+            /** @description The label, ticket type and price of each seat. Omitted if a restore has lost the sale. */
             places?: components["schemas"]["Place"][] | null;
             showing: string;
         };
@@ -2231,7 +2260,7 @@ export interface components {
         };
         BookingCancelledData: components["schemas"]["AboutBooking"] & components["schemas"]["AboutSeats"] & {
             amount?: components["schemas"]["Price"] | null;
-            /** @description Why the refund is due: cancelled or showing-cancelled. Omitted without a refund, or if the views were unavailable. */
+            /** @description Why the refund is due: cancelled or showing-cancelled. Omitted without a refund, or if a restore has lost the sale. */
             cause?: string | null;
             exchanged_for?: components["schemas"]["ExchangeLink"] | null;
             /** @description The cancelled seats. */
@@ -3578,7 +3607,7 @@ export interface components {
              *     Known values: `held`, `held_other`, `missed`, `left`, `changed`, `declined`, `withdrawn`.
              */
             outcome?: "held" | "held_other" | "missed" | "left" | "changed" | "declined" | "withdrawn" | (string & {});
-            /** @description Why an operator removed the ticket. */
+            /** @description Why an operator removed the ticket. Only the visitor and staff get it. */
             reason?: string | null;
             /**
              * @description Position of the record in the log.
@@ -5643,12 +5672,12 @@ export interface components {
             /** @description Human-readable summary of the problem type. */
             title: string;
             /** @description `urn:usher:problem:` followed by a stable name. */
-            type: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:out-of-service" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:exchange-unfinished" | "urn:usher:problem:exchange-undone" | "urn:usher:problem:other-difference" | "urn:usher:problem:repaid-elsewhere" | "urn:usher:problem:already-repaid" | "urn:usher:problem:payment-due" | "urn:usher:problem:nothing-due" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:wrong-time" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:halls-unchecked" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
+            type: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:out-of-service" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:sales-paused" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:exchange-unfinished" | "urn:usher:problem:exchange-undone" | "urn:usher:problem:other-difference" | "urn:usher:problem:repaid-elsewhere" | "urn:usher:problem:already-repaid" | "urn:usher:problem:payment-due" | "urn:usher:problem:nothing-due" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:wrong-time" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:halls-unchecked" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
         };
         /** @description The state of an opening or of a queue ticket. */
         ProblemState: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
         /** @description `urn:usher:problem:` followed by a stable name. */
-        ProblemType: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:out-of-service" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:exchange-unfinished" | "urn:usher:problem:exchange-undone" | "urn:usher:problem:other-difference" | "urn:usher:problem:repaid-elsewhere" | "urn:usher:problem:already-repaid" | "urn:usher:problem:payment-due" | "urn:usher:problem:nothing-due" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:wrong-time" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:halls-unchecked" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
+        ProblemType: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:out-of-service" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:sales-paused" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:exchange-unfinished" | "urn:usher:problem:exchange-undone" | "urn:usher:problem:other-difference" | "urn:usher:problem:repaid-elsewhere" | "urn:usher:problem:already-repaid" | "urn:usher:problem:payment-due" | "urn:usher:problem:nothing-due" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:wrong-time" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:halls-unchecked" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
         /**
          * @description An opening, and the showings to add to it.
          * @example {
@@ -5863,13 +5892,13 @@ export interface components {
             amount?: components["schemas"]["Price"] | null;
             /**
              * @description `showing-cancelled` if the refund is due because the showing was cancelled. Otherwise the same as `reason`.
-             *     Omitted if the views were unavailable.
+             *     Omitted if a restore has lost the sale.
              */
             cause?: string | null;
             /** Format: uuid */
             hold: string;
             payment_reference: string;
-            /** @description The label, ticket type and price of each seat. Omitted if the views were unavailable. */
+            /** @description The label, ticket type and price of each seat. Omitted if a restore has lost the sale. */
             places?: components["schemas"]["Place"][] | null;
             /**
              * @description Why the payment could not be booked: seats-taken, too-late, hold-released, already-booked, other-seats
@@ -5878,9 +5907,9 @@ export interface components {
             reason: string;
             /** @description The refund's id, as in the `refund-due` problem and the list of refunds. */
             refund: string;
-            /** @description The seats that were paid for. Can be omitted if the views were unavailable. */
+            /** @description The seats that were paid for. Can be omitted if a restore has lost the sale. */
             seats?: string[] | null;
-            /** @description The showing's id. Omitted if the views were unavailable. */
+            /** @description The showing's id. Omitted if a restore has lost the sale. */
             showing?: string | null;
         };
         /** @description A webhook whose `type` is `refund.due`. */
@@ -6353,6 +6382,10 @@ export interface components {
             showings: components["schemas"]["ShowingSales"][];
             total: components["schemas"]["SalesTotal"];
         };
+        /** @description Whether sales are paused after a restore. */
+        SalesPauseDocument: {
+            sales_paused: boolean;
+        };
         /** @description Seat and guest totals. */
         SalesTotal: components["schemas"]["Figures"] & components["schemas"]["DoorFigures"];
         /** @description A new opening. */
@@ -6472,7 +6505,8 @@ export interface components {
             /** @description HTTPS URL of the poster image that visitors see. */
             poster?: string | null;
             /**
-             * @description True for a load test. Its showings occupy no hall, and lists and reports leave it out.
+             * @description True for a load test. Its showings occupy no hall, lists and reports leave it out, and only receivers that ask get its
+             *     webhooks. Required with the title "A rehearsal", or an id like `rehearsal-1790000000`.
              * @example false
              */
             rehearsal?: boolean;
@@ -7533,6 +7567,8 @@ export interface components {
             plan: string;
             prices?: components["schemas"]["Prices"] | null;
             region?: string | null;
+            /** @description True for a load test's simulated sale, which only receivers with `rehearsals = true` get. Omitted if false. */
+            rehearsal?: boolean;
             /** @description Whether staff ended the sale for good. Bookings stay valid. Omitted if false. */
             sale_ended?: boolean;
             /** @description Whether another showing may sell the seats that this one's plan blocks. Omitted if false. */
@@ -8229,6 +8265,12 @@ export interface components {
              */
             rehearsal?: boolean;
             rules: components["schemas"]["Rules"];
+            /**
+             * @description True while sales are paused after a restore, if the opening has showings; otherwise omitted. Nobody is admitted
+             *     automatically, and only staff can take seats. Visitors keep their places and turns.
+             * @example false
+             */
+            sales_paused?: boolean;
             seats: components["schemas"]["SeatCountsDocument"];
             /**
              * @description True while the booking view is unavailable; otherwise omitted. `seats`, `sold_out` and the showings
@@ -8904,6 +8946,8 @@ export interface components {
             /** Format: int32 */
             number: number;
             opening: string;
+            /** @description True for a load test's simulated sale, which only receivers with `rehearsals = true` get. Omitted if false. */
+            rehearsal?: boolean;
             /**
              * Format: int32
              * @description Only with `venue`: how many seats are set aside.
@@ -9051,7 +9095,7 @@ export interface components {
              */
             attempts: number;
             /**
-             * @description Why the last attempt failed.
+             * @description Why the last attempt failed, or `waiting for the views`.
              * @example answered 500 Internal Server Error
              */
             fault?: string | null;
@@ -9062,7 +9106,7 @@ export interface components {
             id: string;
             /**
              * Format: date-time
-             * @description When the webhook was queued: the time of the event, or of the redrive.
+             * @description When the webhook was queued: the time of the event, of the redrive, or at which a long wait for the views ended.
              * @example 2026-03-01T11:02:00Z
              */
             since: string;
@@ -9197,15 +9241,6 @@ export interface operations {
             };
             /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
-            /** @description Problem `not-found`: receipts are disabled */
-            404: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -11219,7 +11254,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-opening` or `unknown-booking`; `not-found` if `receipt.keys` is not set */
+            /** @description Problem `unknown-opening` or `unknown-booking` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -12097,7 +12132,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-opening` or `unknown-booking`; `not-found` for a code if `receipt.keys` is not set */
+            /** @description Problem `unknown-opening` or `unknown-booking` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -12423,7 +12458,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-opening`; `unknown-booking`: no booking in this opening has this code; `not-found` if `receipt.keys` is not set */
+            /** @description Problem `unknown-opening`; `unknown-booking`: no booking in this opening has this code */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -13603,7 +13638,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `seats-taken` lists each seat with a reason (held, booked, blocked, not_for_you), the nearest `alternative` of the same size (null if there is none or no time to search), and the labels of all these seats as `places`; `place-rule` lists the affected `seats`, each with its `rule` (no_single_seat, wheelchair_kept, companion_with_wheelchair, house_kept), the first rule again as `rule`, and the `alternative`; `sale-over` if sales for the showing have ended (`until`); `no-such-choice` if no best seats match, with `free` and a relaxation that would succeed (`would_do`); `too-many-seats`; `too-late-to-hold` after the visit's deadline (`until`), when it continues only for its existing holds; `too-many-choices`; `id-in-use`; `wrong-state`; `visitors-first` */
+            /** @description Problem `seats-taken` lists each seat with a reason (held, booked, blocked, not_for_you), the nearest `alternative` of the same size (null if there is none or no time to search), and the labels of all these seats as `places`; `place-rule` lists the affected `seats`, each with its `rule` (no_single_seat, wheelchair_kept, companion_with_wheelchair, house_kept), the first rule again as `rule`, and the `alternative`; `sale-over` if sales for the showing have ended (`until`); `no-such-choice` if no best seats match, with `free` and a relaxation that would succeed (`would_do`); `too-many-seats`; `too-late-to-hold` after the visit's deadline (`until`), when it continues only for its existing holds; `too-many-choices`; `id-in-use`; `wrong-state`; `visitors-first`; `sales-paused` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -13832,7 +13867,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `seats-taken`, `place-rule`, `too-many-seats` or `too-many-choices` as for a new hold; `sale-over`; `payment-under-way`: a payment is in progress; `hold-over`; `hold-booked`; `id-in-use`; `wrong-state`; `visitors-first` */
+            /** @description Problem `seats-taken`, `place-rule`, `too-many-seats` or `too-many-choices` as for a new hold; `sale-over`; `payment-under-way`: a payment is in progress; `hold-over`; `hold-booked`; `id-in-use`; `wrong-state`; `visitors-first`; `sales-paused` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -14309,7 +14344,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-opening`; `not-found` if `claims.member_tickets` or `receipt.keys` is not set */
+            /** @description Problem `unknown-opening`; `not-found` if `claims.member_tickets` is not set */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -17989,7 +18024,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-opening` or `unknown-ticket`; `not-found` if receipts are disabled */
+            /** @description Problem `unknown-opening` or `unknown-ticket` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -19242,6 +19277,80 @@ export interface operations {
                 };
             };
             /** @description Problem `rehearsal-unavailable`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    resume_sales: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Resumed; other instances follow within two seconds */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SalesPauseDocument"];
+                };
+            };
+            /** @description Problem `malformed` */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized` */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden` */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `keys-not-kept` */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `keys-unavailable`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
