@@ -3,6 +3,7 @@
 
 mod api;
 mod halls_from;
+mod parts;
 mod publish;
 mod reprice;
 

@@ -24,6 +24,7 @@ use usher_text::user_text::{escape_line, isolate};
 use uuid::Uuid;
 
 use super::CommandError;
+use super::parts::Parts;
 
 const MAX_RESPONSE_BYTES: usize = 128 * 1024 * 1024;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
@@ -308,9 +309,31 @@ impl Api {
         self.wait_for_views(opening, responses.last()).await
     }
 
+    /// Publishes in one request if the server takes it. Only the server knows the limit, because Kafka's may be lower.
     pub(super) async fn publish(&self, opening: &OpeningId, draft: &Value) -> Result<(), CommandError> {
-        let response = self.send(Method::PUT, &format!("/openings/{opening}"), Some(draft)).await?;
+        let path = format!("/openings/{opening}");
+        let response = match self.send(Method::PUT, &path, Some(draft)).await {
+            Err(error @ CommandError::Refused(_, StatusCode::PAYLOAD_TOO_LARGE, _)) => {
+                self.publish_in_parts(&path, &Parts::of(draft.clone()).ok_or(error)?).await?
+            }
+            result => result?,
+        };
         self.wait_for_views(opening, Some(&response)).await
+    }
+
+    /// Returns the last response. After an interruption, the next run imports the rest into the published opening.
+    async fn publish_in_parts(&self, path: &str, parts: &Parts) -> Result<Value, CommandError> {
+        self.send(Method::PUT, path, Some(&parts.opening)).await?;
+
+        let sending = Vec::from_iter(parts.plans.iter().map(|(name, plan)| async move {
+            self.send(Method::PUT, &format!("{path}/plans/{name}"), Some(plan)).await.map(drop)
+        }));
+        stream::iter(sending).buffered(MAX_CONCURRENT_REQUESTS).try_collect::<()>().await?;
+
+        if let Some(facts) = &parts.halls {
+            self.send(Method::PATCH, &format!("{path}/halls"), Some(facts)).await?;
+        }
+        self.send(Method::PATCH, &format!("{path}/showings"), Some(&parts.showings)).await
     }
 
     /// Waits, so that an immediately following import finds the change that gave this `response`.
