@@ -49,6 +49,6 @@ pub use settled_time::SettledTime;
 pub use snapshots::shared::{SharedSnapshotError, SharedSnapshots};
 pub use snapshots::{SnapshotLoadGuard, Snapshots};
 pub use stalls::{PartitionReport, StallMonitor, partition_health, partition_reports};
-pub use start::{StartError, check_partition_count};
+pub use start::{StartError, check_partition_count, last_record_before_jump, warn_of_clock_jump};
 pub use state::{ArchivedOpening, DecodedRecord, FoldError, OpeningWithChainHead, PartitionState, Takeover};
 pub use threads::{WriterThreads, set_group_contact, tick_presence_clock};

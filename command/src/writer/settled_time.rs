@@ -7,7 +7,7 @@
 use serde::{Deserialize, Serialize};
 use usher_events::time::Timestamp;
 
-const DAY_MS: i64 = 24 * 3_600 * 1_000;
+pub(super) const DAY_MS: i64 = 24 * 3_600 * 1_000;
 
 /// Finds the jumps in a partition's times.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]

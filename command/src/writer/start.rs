@@ -1,15 +1,23 @@
 //! The checks that a writer runs before it serves commands.
 
+use std::time::Duration;
+
+use tracing::warn;
 use usher_events::event::Event;
+use usher_events::time::Timestamp;
 use usher_log::{Log, ReadError};
 
 use super::config::WriterRules;
+use super::settled_time::DAY_MS;
 use super::state::PartitionState;
 use crate::draw_keys::DrawKeys;
 
 /// The maximum difference between this instance's clock and the log's, in milliseconds. A smaller one does less harm
 /// than stopping sales, and it may be the broker's.
 pub(super) const MAX_CLOCK_SKEW_MS: i64 = 10_000;
+
+/// How long a start waits for the log's last records, which it needs only for a warning.
+const LAST_RECORDS_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// An error that prevents an instance from starting.
 #[derive(Debug, thiserror::Error)]
@@ -50,6 +58,38 @@ pub async fn check_partition_count(log: &dyn Log, configured: u32) -> Result<(),
         return Ok(());
     }
     Ok(())
+}
+
+/// Warns if the clock is more than a day past the log's last record, because a wrong clock must be corrected within a
+/// day. Call this before any takeover.
+pub async fn warn_of_clock_jump(log: &dyn Log, partitions: u32) {
+    let reading = last_record_before_jump(log, partitions, Timestamp::now());
+    if let Ok(Ok(Some(last))) = tokio::time::timeout(LAST_RECORDS_TIMEOUT, reading).await {
+        warn!(
+            last_record_at = last.to_rfc3339(),
+            what_to_do = "if the clock is wrong, correct it and restart within a day; after that, old openings are \
+                archived and expired subject keys are destroyed",
+            "the clock is more than a day past the log's last record"
+        );
+    }
+}
+
+/// The time of the log's last record, if `now` is more than a day past it. A single idle partition does not count.
+pub async fn last_record_before_jump(
+    log: &dyn Log,
+    partitions: u32,
+    now: Timestamp,
+) -> Result<Option<Timestamp>, ReadError> {
+    let mut newest = None;
+    for partition in 0..partitions {
+        let Some(offset) = log.end(partition).await?.checked_sub(1) else { continue };
+        let last = log.read(partition, offset).next().await?.pop();
+        newest = newest.max(last.map(|stored| stored.appended_at));
+        if newest.is_some_and(|at| now.ms_since(at) <= DAY_MS) {
+            return Ok(None);
+        }
+    }
+    Ok(newest)
 }
 
 /// The draw key that an opening committed to is missing, or has a different secret.

@@ -1,6 +1,6 @@
 //! Tests that the owner and its followers archive long-ended openings identically.
 
-use usher_command::writer::ArchivedOpening;
+use usher_command::writer::{ArchivedOpening, last_record_before_jump};
 use usher_events::event::{Event, MessageChanged, WriterClaimed};
 use usher_events::ids::{CommandId, Hash};
 use usher_events::time::Timestamp;
@@ -124,6 +124,17 @@ fn a_clock_that_is_a_year_ahead_for_some_hours_archives_nothing() {
 
     let corrected = restart_at(&mut cluster, second, days_after_showing(2));
     cluster.send_ok(corrected, set_message_command("The clock was wrong"));
+}
+
+#[tokio::test]
+async fn only_a_start_more_than_a_day_past_the_last_record_is_reported() {
+    let cluster = TestCluster::with_open_opening();
+    let log = cluster.log.node(0);
+    let last = cluster.log.records(0, 0, usize::MAX).last().unwrap().appended_at;
+
+    for (seconds, reported) in [(86_400, None), (86_401, Some(last))] {
+        assert_eq!(last_record_before_jump(&log, 1, last.plus_s(seconds)).await.unwrap(), reported);
+    }
 }
 
 #[test]

@@ -16,7 +16,7 @@ use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 use usher_command::http::Forwarder;
 use usher_command::writer::WriterThreads;
-use usher_command::writer::set_group_contact;
+use usher_command::writer::{set_group_contact, warn_of_clock_jump};
 use usher_http::problem::ProblemType;
 use usher_http::server::{ApiGate, Readiness};
 use usher_log::Log;
@@ -79,6 +79,7 @@ impl OwnershipTask {
         if !servers::check_partition_count(&**log, kafka.partitions, stop).await? {
             return Ok(());
         }
+        warn_of_clock_jump(&**log, kafka.partitions).await;
 
         let is_log_reachable = servers::watch_log(
             Arc::clone(log) as Arc<dyn Log>,
