@@ -8,8 +8,8 @@ use serde::Deserialize;
 use usher_events::ids::{BookingId, HoldId, OpeningId, PaymentReference, RefundId, SeatId};
 use usher_events::plan::Money;
 use usher_http::body::{IdempotencyKey, Json, Path, Query};
-use usher_http::problem::Problem;
-use usher_opening::Command;
+use usher_http::problem::{Problem, ProblemType};
+use usher_opening::{Command, Refusal};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -88,7 +88,17 @@ async fn confirm_booking(
     let BookingBody { hold, payment_reference, seats, paid } = body;
     let paid = paid.unwrap_or_default();
     let command = Command::Confirm { booking, hold, payment_reference, seats, paid };
-    state.decide(opening, None, sender.stating(stated), command).await
+    state.decide(opening, None, sender.stating(stated), command).await.map_err(retryable_if_paused)
+}
+
+/// Shops retry a 503, but may take a 409 as final. The payment would then be neither booked nor refunded.
+fn retryable_if_paused(problem: Problem) -> Problem {
+    if problem.kind() != Refusal::SalesPaused.kind() {
+        return problem;
+    }
+    Problem::of(ProblemType::OutcomeUnknown).detail(
+        "the hold has expired, and sales are paused after a restore: retry with the same id until it is settled",
+    )
 }
 
 /// A payment that staff collected.

@@ -50,6 +50,30 @@ fn assert_refused(cluster: &mut TestCluster, command: Command) {
     assert_eq!(*cluster.expect_refused(token).0, Refusal::SalesPaused);
 }
 
+/// Changes the seats of visitor 1's hold.
+fn swap_to(seats: &[usize]) -> Command {
+    Command::Swap {
+        hold: HoldId(Uuid::from_u128(1)),
+        ticket: ticket(1),
+        seats: seats.iter().copied().map(seat).collect(),
+        wheelchair: false,
+        ticket_types: Default::default(),
+    }
+}
+
+/// Pauses sales after visitor 1's hold has expired.
+fn paused_with_expired_hold() -> TestCluster {
+    let mut cluster = TestCluster::with_open_opening();
+    cluster.send_ok(0, hold(1, 1, &[0]));
+    run_for(&mut cluster, 301);
+    tell(&mut cluster, &[PAUSED]);
+    cluster
+}
+
+fn count_events(cluster: &TestCluster, kind: &str) -> usize {
+    cluster.events().iter().filter(|event| event.kind() == kind).count()
+}
+
 /// An open opening that nobody has joined.
 fn empty_opening(schedule: Command) -> TestCluster {
     let mut cluster = TestCluster::new(1);
@@ -67,14 +91,7 @@ fn only_the_box_office_takes_seats_but_an_earlier_hold_can_be_retried_and_paid()
     tell(&mut cluster, &[PAUSED]);
 
     assert_refused(&mut cluster, hold(2, 2, &[1]));
-    let swap = Command::Swap {
-        hold: HoldId(Uuid::from_u128(1)),
-        ticket: ticket(1),
-        seats: vec![seat(1)],
-        wheelchair: false,
-        ticket_types: Default::default(),
-    };
-    assert_refused(&mut cluster, swap);
+    assert_refused(&mut cluster, swap_to(&[1]));
 
     let mut at_the_counter = hold(3, 0, &[2]);
     if let Command::Hold { ticket, .. } = &mut at_the_counter {
@@ -83,6 +100,41 @@ fn only_the_box_office_takes_seats_but_an_earlier_hold_can_be_retried_and_paid()
     for command in [at_the_counter, hold(1, 1, &[0]), confirm_hold(1, "p-1")] {
         cluster.send_ok(0, command);
     }
+}
+
+#[test]
+fn a_hold_can_be_reduced_but_gains_no_seat() {
+    let mut cluster = TestCluster::with_open_opening();
+    cluster.send_ok(0, hold(1, 1, &[0, 1, 2]));
+    tell(&mut cluster, &[PAUSED]);
+
+    assert_refused(&mut cluster, swap_to(&[0, 3]));
+    cluster.send_ok(0, swap_to(&[0, 1]));
+    assert_refused(&mut cluster, swap_to(&[0, 1, 2]));
+}
+
+#[test]
+fn a_late_payment_is_booked_only_after_the_pause() {
+    let mut cluster = paused_with_expired_hold();
+    assert_refused(&mut cluster, confirm_hold(1, "p-1"));
+
+    tell(&mut cluster, &[PAUSED, RESUMED]);
+    cluster.send_ok(0, confirm_hold(1, "p-1"));
+    assert_eq!(count_events(&cluster, "BookingConfirmed"), 1);
+}
+
+#[test]
+fn a_late_payment_is_due_as_a_refund_once_staff_have_taken_its_seat() {
+    let mut cluster = paused_with_expired_hold();
+    assert_refused(&mut cluster, confirm_hold(1, "p-1"));
+
+    let mut for_the_lost_booking = hold(2, 0, &[0]);
+    if let Command::Hold { ticket, .. } = &mut for_the_lost_booking {
+        *ticket = Ticket::HOUSE;
+    }
+    cluster.send_ok(0, for_the_lost_booking);
+    cluster.send_ok(0, confirm_hold(1, "p-1"));
+    assert_eq!(["BookingConfirmed", "RefundDue"].map(|kind| count_events(&cluster, kind)), [0, 1]);
 }
 
 #[test]

@@ -146,7 +146,9 @@ impl<T> Partition<T> {
             decision = self.working_copy(&opening).opening.decide(&submitted.request);
         }
 
-        if matches!(&decision, Ok(Decision::Accepted(event)) if self.is_forbidden_by_pause(event)) {
+        if let Ok(Decision::Accepted(event)) = &decision
+            && self.is_forbidden_by_pause(&opening, &submitted.request, event)
+        {
             decision = Err(Refusal::SalesPaused);
         }
 

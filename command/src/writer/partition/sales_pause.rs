@@ -1,12 +1,13 @@
 //! The pause after a restore, in which only staff take seats, because a free seat may belong to a lost booking.
 //!
 //! It needs no event in any opening. Nobody is admitted automatically, and repeated takeovers extend the deadlines of
-//! those who already have their turn, as in an outage.
+//! those who already have their turn, as in an outage. Calls are still made, because the audit requires them on time
+//! and the pause is not in the opening's partition. A called visitor has their turn, and so keeps it too.
 
-use usher_events::event::{Event, HoldSwapped, SalesPause, SeatsHeld, TicketState};
-use usher_events::ids::Ticket;
+use usher_events::event::{Event, SalesPause, TicketState};
+use usher_events::ids::{Actor, OpeningId, Ticket};
 use usher_events::time::Timestamp;
-use usher_opening::Opening;
+use usher_opening::{CommandResult, Opening, Request};
 
 use super::Partition;
 use super::outages::RENEWAL_INTERVAL_S;
@@ -25,14 +26,26 @@ impl<T> Partition<T> {
         }
     }
 
-    /// Whether the pause forbids `event`. Payments are settled as usual, because the buyer has been charged.
-    pub(super) fn is_forbidden_by_pause(&self, event: &Event) -> bool {
-        self.sales_pause.is_active()
-            && matches!(
-                event,
-                Event::SeatsHeld(SeatsHeld { ticket, .. }) | Event::HoldSwapped(HoldSwapped { ticket, .. })
-                    if *ticket != Ticket::HOUSE
-            )
+    /// Whether the pause forbids `event`, which `request` has produced: somebody other than staff takes a free seat.
+    pub(super) fn is_forbidden_by_pause(
+        &mut self,
+        opening: &OpeningId,
+        request: &Request,
+        event: &Event,
+    ) -> bool {
+        if !self.sales_pause.is_active() {
+            return false;
+        }
+        match event {
+            Event::SeatsHeld(held) => held.ticket != Ticket::HOUSE,
+            Event::HoldSwapped(swap) if swap.ticket != Ticket::HOUSE => {
+                let hold = self.working_copy(opening).opening.resource(&request.command);
+                !matches!(hold, CommandResult::Hold { seats, .. } if swap.seats.iter().all(|it| seats.contains(it)))
+            }
+            // The seats of an expired hold are free.
+            Event::BookingConfirmed(booking) => booking.late && !matches!(request.actor, Actor::Operator(_)),
+            _ => false,
+        }
     }
 
     /// When to check next whether the pause threatens anybody's turn.
