@@ -10,12 +10,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::OptionFuture;
-use secrecy::SecretString;
+use secrecy::{ExposeSecret, SecretString};
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 use tracing::{error, info, warn};
 use usher_backup::extract;
-use usher_backup::inventory::{DRAW_KEY_FILE, LOG_FILE, PASS_KEY_FILE, RECEIPT_KEY_FILE};
+use usher_backup::inventory::{DRAW_KEY_FILE, KeyFormat, LOG_FILE, PASS_KEY_FILE, RECEIPT_KEY_FILE};
 use usher_command::claims::{Claims, SubjectKeyStore};
 use usher_command::draw_keys::DrawKeys;
 use usher_command::http::CommandState;
@@ -103,6 +103,7 @@ pub(crate) async fn run(
     let file = open_log(&dir, partitions)?;
     let log: Arc<dyn Log> = file.clone();
     writer::check_partition_count(&*log, partitions).await?;
+    writer::warn_of_clock_jump(&*log, partitions).await;
     let keys = load_or_generate_keys(&config, &dir).await?;
     let webhooks = Webhooks::in_directory(&config, &dir)?;
 
@@ -416,8 +417,8 @@ struct ServerKeys {
 async fn load_or_generate_keys(config: &Config, dir: &Path) -> Result<ServerKeys, RoleError> {
     // Keep using a generated draw key if there is one, because openings scheduled with it need it for their
     // draw.
-    let generated = (config.draw.keys.is_empty() || dir.join(DRAW_KEY_FILE).exists())
-        .then(|| load_or_generate_secret(dir, DRAW_KEY_FILE));
+    let generated =
+        (config.draw.keys.is_empty() || dir.join(DRAW_KEY_FILE).exists()).then(|| generated_draw_key(dir));
     let draw = key_rings::draw_keys(config, generated.transpose()?)?;
 
     let generated =
@@ -445,6 +446,17 @@ async fn load_or_generate_keys(config: &Config, dir: &Path) -> Result<ServerKeys
         generated_pass_key,
         draw,
     })
+}
+
+fn generated_draw_key(dir: &Path) -> Result<SecretString, RoleError> {
+    let secret = load_or_generate_secret(dir, DRAW_KEY_FILE)?;
+    if !KeyFormat::DrawKey.accepts(secret.expose_secret()) {
+        return Err(other_error(format!(
+            "{} is damaged: restore it, or delete it if every opening has been drawn",
+            dir.join(DRAW_KEY_FILE).display()
+        )));
+    }
+    Ok(secret)
 }
 
 /// Reads a secret from the data directory, generating it on the first start.

@@ -7,7 +7,6 @@ use secrecy::ExposeSecret;
 use tracing::info;
 use usher_backup::inventory::{OPERATOR_HASH_FILE, OPERATOR_KEY_FILE};
 use usher_config::Config;
-use usher_events::event::KeyAction;
 use usher_events::ids::Hash;
 use usher_http::auth::{self, KeyConfig, KeyKind, Keys, Right};
 use usher_keys::{KeyRegister, KeyStore};
@@ -18,8 +17,6 @@ use super::write_key_file;
 use crate::welcome::KeySource;
 
 const KEY_NAME: &str = "operator";
-/// The name in the record of its revocation, because the key that replaces it is often called `operator` too.
-const RETIRED_KEY_NAME: &str = "generated-operator";
 
 /// Builds the configured API keys. If none is an operator's, adds the generated one.
 pub(super) async fn api_keys(config: &Config, dir: &Path) -> Result<(Keys, KeySource), RoleError> {
@@ -29,10 +26,10 @@ pub(super) async fn api_keys(config: &Config, dir: &Path) -> Result<(Keys, KeySo
 
     if configured.has_operator() {
         // A damaged hash admits nobody, so it need not stop the start.
-        if let Ok(Some(sha256)) = stored_hash(dir)
-            && configured.configured().iter().all(|key| key.config().sha256 != sha256)
-        {
-            retire(sha256, register, &store).await?;
+        let stored = stored_hash(dir).ok().flatten();
+        let in_use = Vec::from_iter(configured.configured().iter().map(|key| key.config().sha256));
+        let register = retire_replaced(stored, &in_use, register, &store).await?;
+        if hash_of_key_file(dir).is_some_and(|sha256| register.revoked().contains_key(&sha256)) {
             remove_key_file(dir)?;
         }
         return Ok((configured, KeySource::Settings));
@@ -42,6 +39,8 @@ pub(super) async fn api_keys(config: &Config, dir: &Path) -> Result<(Keys, KeySo
         Some(sha256) if !needs_successor(sha256, &register) => (sha256, earlier_source(dir, sha256)?),
         _ => generate(config, dir)?,
     };
+    retire_replaced(Some(sha256), &[sha256], register, &store).await?;
+
     let generated = KeyConfig {
         name: KEY_NAME.to_owned(),
         kind: KeyKind::Operator,
@@ -62,16 +61,27 @@ fn stored_hash(dir: &Path) -> Result<Option<Hash>, RoleError> {
     text.trim().parse().map(Some).map_err(|error| RoleError::Setting(format!("{}: {error}", file.display())))
 }
 
-/// Revokes the key instead of deleting its hash, which a restore would bring back.
-async fn retire(sha256: Hash, mut register: KeyRegister, store: &KeyStore) -> Result<(), RoleError> {
-    if register.revoked().contains_key(&sha256) {
-        return Ok(());
+/// Records the `stored` hash, and revokes every generated key that is not `in_use`. Deleting a hash is not enough,
+/// because a restore would bring it back.
+async fn retire_replaced(
+    stored: Option<Hash>,
+    in_use: &[Hash],
+    before: KeyRegister,
+    store: &KeyStore,
+) -> Result<KeyRegister, RoleError> {
+    let mut register = before.clone();
+    if let Some(sha256) = stored {
+        register.note_generated_operator_key(sha256);
     }
+    register.revoke_generated_operator_keys(in_use);
 
-    register.record(KeyAction::Revoked { name: RETIRED_KEY_NAME.to_owned(), sha256 }, "usher");
-    store.merge(&register).await.map_err(other_error)?;
-    info!("revoked the generated operator key, because the settings have another");
-    Ok(())
+    if register != before {
+        store.merge(&register).await.map_err(other_error)?;
+    }
+    if register.revoked().len() > before.revoked().len() {
+        info!("revoked a generated operator key, because another has replaced it");
+    }
+    Ok(register)
 }
 
 /// Whether the key is revoked, and no key is left that could create another.
@@ -105,15 +115,16 @@ fn generate(config: &Config, dir: &Path) -> Result<(Hash, KeySource), RoleError>
 
 /// Says where an earlier start left the key. Removes a file with any other key, as after a restore.
 fn earlier_source(dir: &Path, sha256: Hash) -> Result<KeySource, RoleError> {
-    let in_file = text_file::read(&dir.join(OPERATOR_KEY_FILE))
-        .ok()
-        .and_then(|text| Keys::config_from_plaintext(KEY_NAME, KeyKind::Operator, &text.trim().into()).ok());
-
-    match in_file {
-        Some(key) if key.sha256 == sha256 => Ok(KeySource::File),
+    match hash_of_key_file(dir) {
+        Some(in_file) if in_file == sha256 => Ok(KeySource::File),
         Some(_) => remove_key_file(dir).map(|()| KeySource::FirstStart),
         None => Ok(KeySource::FirstStart),
     }
+}
+
+fn hash_of_key_file(dir: &Path) -> Option<Hash> {
+    let text = text_file::read(&dir.join(OPERATOR_KEY_FILE)).ok()?;
+    Some(Keys::config_from_plaintext(KEY_NAME, KeyKind::Operator, &text.trim().into()).ok()?.sha256)
 }
 
 fn remove_key_file(dir: &Path) -> Result<(), RoleError> {

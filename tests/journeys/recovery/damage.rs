@@ -48,6 +48,43 @@ async fn a_backup_that_is_damaged_anywhere_is_repaired_by_the_next_run() {
 }
 
 #[tokio::test]
+async fn a_backup_that_is_cut_within_its_header_is_replaced_but_an_unrelated_file_is_not() {
+    let _permit = machine::light_permit().await;
+    let mut site = shell_with_backup().await;
+
+    for length in [3, 15, 16] {
+        site.run(&format!("truncate --size {length} backup.usher; {BACK_UP}"));
+        assert!(restore(&mut site).contains("verified openings: 2"), "{length} bytes");
+    }
+
+    site.run("echo usher > backup.usher");
+    site.assert_refuses(BACK_UP, "not an usher log");
+}
+
+#[tokio::test]
+async fn a_damaged_generated_key_fails_the_backup_which_keeps_the_good_one() {
+    let _permit = machine::light_permit().await;
+    let mut site = OperatorShell::new();
+    site.start_serve().await.stop().await;
+    site.run(BACK_UP);
+
+    for (file, text) in [("draw.key", ""), ("pass.key", "?"), ("receipt.key", "?"), ("operator.sha256", "?")]
+    {
+        site.run(&format!("mv data/{file} good; printf '{text}' > data/{file}"));
+        for command in [BACK_UP, "timeout 30 usher serve --listen 127.0.0.1:0"] {
+            let printed = site.run(&format!("{command} || echo \"exit code $?\""));
+            assert!(
+                printed.contains(&format!("data/{file}")) && printed.contains("exit code 1\n"),
+                "{printed}"
+            );
+        }
+
+        site.run(&format!("rm data/{file}; usher log copy --from backup.usher --to data --state-only"));
+        site.run(&format!("cmp good data/{file}"));
+    }
+}
+
+#[tokio::test]
 async fn a_replaced_backup_keeps_its_link_its_permissions_and_a_key_that_the_source_has_lost() {
     let _permit = machine::light_permit().await;
     let mut site = shell_with_backup().await;

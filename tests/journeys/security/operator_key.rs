@@ -3,9 +3,10 @@
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
+use std::process::Command;
 
 use serde_json::json;
-use usher_testing::{OPERATOR_KEY, Process, send_validated};
+use usher_testing::{OPERATOR_KEY, Process, binary, send_validated};
 
 use crate::support::machine;
 
@@ -26,6 +27,57 @@ fn printed_key(usher: &Process) -> Option<String> {
 async fn signs_in(usher: &Process, key: &str) -> bool {
     let request = reqwest::Client::new().get(format!("{}/v1/keys", usher.url()));
     send_validated(request.bearer_auth(key)).await.0 == 200
+}
+
+fn copy_log(dir: &Path, options: &str) {
+    let mut command = Command::new(binary());
+    command.env_clear().current_dir(dir).args(["log", "copy"]).args(options.split(' '));
+    let output = command.output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+}
+
+#[tokio::test]
+async fn a_key_whose_hash_was_deleted_before_another_was_configured_stays_refused_after_a_restore() {
+    let _permit = machine::light_permit().await;
+    let dir = tempfile::tempdir().unwrap();
+    let data = dir.path().join("data");
+    let generated = printed_key(&serve(&data, &[]).await).unwrap();
+    copy_log(dir.path(), "--from data --to backup.usher");
+
+    fs::remove_file(data.join("operator.sha256")).unwrap();
+    serve(&data, &[("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY)]).await;
+    copy_log(dir.path(), "--from data --to backup.usher");
+    copy_log(dir.path(), "--from backup.usher --to restored");
+    copy_log(dir.path(), "--from backup.usher --to data --state-only");
+
+    for data in [data, dir.path().join("restored")] {
+        let usher = serve(&data, &[]).await;
+        assert!(!signs_in(&usher, &generated).await, "a replaced key must stay refused");
+        assert!(signs_in(&usher, &printed_key(&usher).unwrap()).await);
+    }
+}
+
+#[tokio::test]
+async fn restoring_lost_files_from_an_older_backup_brings_back_the_newest_generated_key() {
+    let _permit = machine::light_permit().await;
+    let dir = tempfile::tempdir().unwrap();
+    let data = dir.path().join("data");
+    let first = printed_key(&serve(&data, &[]).await).unwrap();
+    copy_log(dir.path(), "--from data --to backup.usher");
+
+    fs::remove_file(data.join("operator.sha256")).unwrap();
+    let mut usher = serve(&data, &[]).await;
+    let second = printed_key(&usher).unwrap();
+    usher.stop().await;
+
+    for lost in [&["operator.sha256"][..], &["operator.sha256", "keys.json"]] {
+        lost.iter().for_each(|file| fs::remove_file(data.join(file)).unwrap());
+        copy_log(dir.path(), "--from backup.usher --to data --state-only");
+
+        let usher = serve(&data, &[]).await;
+        assert!(!signs_in(&usher, &first).await, "a replaced key must stay refused without {lost:?}");
+        assert!(signs_in(&usher, &second).await, "its successor must work without {lost:?}");
+    }
 }
 
 #[tokio::test]

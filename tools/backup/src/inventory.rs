@@ -1,6 +1,10 @@
 //! Lists everything that usher stores. A backup contains the log and every entry of [`STATE_ITEMS`]; whatever
 //! else exists must be a cache, which `tests/journeys/recovery.rs` checks.
 
+use usher_command::draw_keys::DrawKeys;
+use usher_events::ids::Hash;
+use usher_http::key_ring;
+
 pub const LOG_FILE: &str = "log.usher";
 pub const DRAW_KEY_FILE: &str = "draw.key";
 pub const PASS_KEY_FILE: &str = "pass.key";
@@ -14,10 +18,29 @@ pub const OPERATOR_KEY_FILE: &str = "operator.key";
 pub enum StateKind {
     /// A key file that `serve` generates. When the roles run separately, the key is in their settings
     /// instead.
-    GeneratedKey,
+    GeneratedKey(KeyFormat),
     KeyRegister,
     SubjectKeys,
     Outbox,
+}
+
+/// What a generated key file contains.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum KeyFormat {
+    DrawKey,
+    SigningKey,
+    Hash,
+}
+
+impl KeyFormat {
+    /// Whether `serve` can start with this `text`.
+    pub fn accepts(self, text: &str) -> bool {
+        match self {
+            Self::DrawKey => DrawKeys::new(vec![(String::new(), text.into())]).is_ok(),
+            Self::SigningKey => key_ring::public_key_of(&text.into()).is_ok(),
+            Self::Hash => text.parse::<Hash>().is_ok(),
+        }
+    }
 }
 
 /// A piece of state that the log cannot rebuild.
@@ -36,10 +59,10 @@ pub const STATE_ITEMS: &[StateItem] = &[
         file: usher_keys::REGISTER_FILE,
         tables: &["usher_staff.keys"],
     },
-    StateItem { kind: StateKind::GeneratedKey, file: DRAW_KEY_FILE, tables: &[] },
-    StateItem { kind: StateKind::GeneratedKey, file: PASS_KEY_FILE, tables: &[] },
-    StateItem { kind: StateKind::GeneratedKey, file: RECEIPT_KEY_FILE, tables: &[] },
-    StateItem { kind: StateKind::GeneratedKey, file: OPERATOR_HASH_FILE, tables: &[] },
+    StateItem { kind: StateKind::GeneratedKey(KeyFormat::DrawKey), file: DRAW_KEY_FILE, tables: &[] },
+    StateItem { kind: StateKind::GeneratedKey(KeyFormat::SigningKey), file: PASS_KEY_FILE, tables: &[] },
+    StateItem { kind: StateKind::GeneratedKey(KeyFormat::SigningKey), file: RECEIPT_KEY_FILE, tables: &[] },
+    StateItem { kind: StateKind::GeneratedKey(KeyFormat::Hash), file: OPERATOR_HASH_FILE, tables: &[] },
     StateItem { kind: StateKind::SubjectKeys, file: "subjects", tables: &["usher_subjects.keys"] },
     StateItem {
         kind: StateKind::Outbox,

@@ -1,7 +1,7 @@
 //! The key register, a set of changes that only grows. Copies of any age can therefore be merged in any
 //! order, and no merge restores a revoked key.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::{KeyAction, KeyChange, KeyPurpose, SalesPause};
@@ -9,6 +9,12 @@ use usher_events::ids::{Hash, OpeningId};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::auth::KeyConfig;
 use usher_http::key_ring::PublicKey;
+
+/// The name in the records of an operator key that `serve` generated. It is not `operator`, because the key that
+/// replaces it often has that name.
+const GENERATED_KEY_NAME: &str = "generated-operator";
+/// No API key has this role, so the record of a generated key grants nothing, in any release.
+const GENERATED_KEY_ROLE: &str = "generated";
 
 /// When a key was changed, and the name of the API key that changed it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, utoipa::ToSchema)]
@@ -69,6 +75,31 @@ impl KeyRegister {
             _ => None,
         });
         revoked.collect()
+    }
+
+    /// The hashes of the operator keys that `serve` generated, oldest first, including revoked ones.
+    pub fn generated_operator_keys(&self) -> Vec<Hash> {
+        let keys = self.0.iter().filter_map(|(action, act)| match action {
+            KeyAction::Created { role, sha256, .. } if role == GENERATED_KEY_ROLE => Some((act.at, *sha256)),
+            _ => None,
+        });
+        BTreeSet::from_iter(keys).into_iter().map(|(_, sha256)| sha256).collect()
+    }
+
+    /// Remembers a generated operator key, so that it can be revoked after its hash file is gone.
+    pub fn note_generated_operator_key(&mut self, sha256: Hash) {
+        let name = GENERATED_KEY_NAME.to_owned();
+        let role = GENERATED_KEY_ROLE.to_owned();
+        self.record(KeyAction::Created { name, role, sha256, prefixes: Vec::new() }, "usher");
+    }
+
+    /// Revokes the generated operator keys that are not `in_use`.
+    pub fn revoke_generated_operator_keys(&mut self, in_use: &[Hash]) {
+        for sha256 in self.generated_operator_keys() {
+            if !in_use.contains(&sha256) && !self.revoked().contains_key(&sha256) {
+                self.record(KeyAction::Revoked { name: GENERATED_KEY_NAME.to_owned(), sha256 }, "usher");
+            }
+        }
     }
 
     /// The openings whose subject key an operator destroyed.

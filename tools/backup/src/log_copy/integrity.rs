@@ -4,6 +4,7 @@
 //! where the next run continues.
 
 use std::collections::BTreeMap;
+use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -21,6 +22,8 @@ use super::state::BackupState;
 const CHECK_PERIOD: Duration = Duration::from_secs(24 * 3_600);
 /// A run checks at least this much, and so the whole of a smaller file.
 const MIN_CHECKED_BYTES: u64 = 32 * 1024 * 1024;
+/// The bytes before a log file's first frame.
+const FILE_HEADER: &[u8] = b"usher log, 1    ";
 
 /// A backup file has unusable bytes before its last frame.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -46,6 +49,8 @@ pub(super) fn check_before_copy(
     last: Option<&LastTrailer>,
     follows: bool,
 ) -> Result<CheckedPart, Error> {
+    check_header(path)?;
+
     // An erasure that was interrupted can have torn a trailer anywhere.
     let last = last.filter(|last| !last.state.has_unerased_keys());
     let resumed =
@@ -56,6 +61,15 @@ pub(super) fn check_before_copy(
     let elapsed_ms = u64::try_from(Timestamp::now().ms_since(written_at)).unwrap_or(0);
     let elapsed = if follows { Duration::ZERO } else { Duration::from_millis(elapsed_ms) };
     check_part(path, manifest.checked, due_bytes(path, elapsed)?.max(MIN_CHECKED_BYTES))
+}
+
+/// Reports a file that ends within its header as damaged. Any other short file is not usher's to replace.
+fn check_header(path: &Path) -> Result<(), Error> {
+    let size = path.metadata().map_err(Error::io(path))?.len();
+    if size < FILE_HEADER.len() as u64 && FILE_HEADER.starts_with(&fs::read(path).map_err(Error::io(path))?) {
+        return Err(Damage { path: path.to_owned(), at: size }.into());
+    }
+    Ok(())
 }
 
 /// The share of the file that must be checked for the `elapsed` part of [`CHECK_PERIOD`].
@@ -141,8 +155,6 @@ impl Salvage {
 
 #[cfg(test)]
 mod tests {
-    use std::fs;
-
     use usher_log::embedded::EmbeddedLog;
 
     use super::super::file::append_trailer;

@@ -24,7 +24,9 @@ use {
 
 use super::Error;
 use super::file::Manifest;
-use crate::inventory::{DRAW_KEY_FILE, PASS_KEY_FILE, RECEIPT_KEY_FILE, STATE_ITEMS, StateItem, StateKind};
+use crate::inventory::{
+    DRAW_KEY_FILE, OPERATOR_HASH_FILE, PASS_KEY_FILE, RECEIPT_KEY_FILE, STATE_ITEMS, StateItem, StateKind,
+};
 
 type BoxError = Box<dyn std::error::Error + Send + Sync>;
 
@@ -102,14 +104,17 @@ impl BackupState {
 
     async fn read_item(&mut self, home: StateStore<'_>, item: &StateItem) -> Result<(), BoxError> {
         match (item.kind, home) {
-            (StateKind::GeneratedKey, StateStore::Directory(dir)) => {
-                match fs::read_to_string(dir.join(item.file)) {
-                    Err(error) if error.kind() == ErrorKind::NotFound => {}
-                    text => drop(self.keys.insert(item.file.to_owned(), text?.trim().to_owned())),
-                }
+            (StateKind::GeneratedKey(format), StateStore::Directory(dir)) => {
+                let bytes = match fs::read(dir.join(item.file)) {
+                    Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
+                    bytes => bytes?,
+                };
+                let text = text_file::decode(&bytes).ok().filter(|text| format.accepts(text.trim()));
+                let text = text.ok_or("it is damaged: move it away, and restore it with --state-only")?;
+                self.keys.insert(item.file.to_owned(), text.trim().to_owned());
             }
             #[cfg(feature = "servers")]
-            (StateKind::GeneratedKey, StateStore::Database(..)) => {}
+            (StateKind::GeneratedKey(_), StateStore::Database(..)) => {}
             (StateKind::KeyRegister, _) => self.register = home.key_store().read().await?.unwrap_or_default(),
             (StateKind::SubjectKeys, _) => {
                 let store = home.subject_key_store(item);
@@ -162,13 +167,13 @@ impl BackupState {
         openings: &[(OpeningId, Partition)],
     ) -> Result<(), BoxError> {
         match (item.kind, home) {
-            (StateKind::GeneratedKey, StateStore::Directory(dir)) => {
+            (StateKind::GeneratedKey(_), StateStore::Directory(dir)) => {
                 if let Some(text) = self.keys.get(item.file) {
                     text_file::replace(dir, item.file, text)?;
                 }
             }
             #[cfg(feature = "servers")]
-            (StateKind::GeneratedKey, StateStore::Database(..)) => {}
+            (StateKind::GeneratedKey(_), StateStore::Database(..)) => {}
             (StateKind::KeyRegister, _) => home.key_store().merge(&self.register).await?,
             (StateKind::SubjectKeys, _) => {
                 for (opening, key) in &self.subjects {
@@ -246,6 +251,12 @@ impl BackupState {
             self.register.publish(purpose, key);
         }
 
+        // The older state's operator key may have been replaced since.
+        if older.keys.contains_key(OPERATOR_HASH_FILE)
+            && let Some(newest) = self.register.generated_operator_keys().pop()
+        {
+            self.keys.entry(OPERATOR_HASH_FILE.to_owned()).or_insert_with(|| newest.to_string());
+        }
         for (file, text) in &older.keys {
             self.keys.entry(file.clone()).or_insert_with(|| text.clone());
         }
