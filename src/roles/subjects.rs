@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio_util::sync::CancellationToken;
-use usher_audit_cli::opening_state::has_closed;
+use usher_audit_cli::opening_state::{LoggedState, logged_state};
 use usher_command::claims::{Claims, KeyFiles, StoredKey, SubjectKeyStore};
 use usher_command::writer::Writers;
 use usher_config::Config;
@@ -94,21 +94,27 @@ async fn destroy(
         format!("the subject key of `{opening}` in {location} was already destroyed\n")
     } else if has_key {
         if !force {
-            ensure_closed(config, &opening).await?;
+            ensure_closed(&opening, search_log(config, &opening).await)?;
         }
         format!(
             "destroyed the subject key of `{opening}` in {location}; running instances drop it within a minute, and \
              the next backup erases it from its file\n"
         )
-    } else if ensure_closed(config, &opening).await.is_ok() {
+    } else {
         // Backups keep a key that was merely lost. Only the log tells such an opening from a mistyped id.
+        let state = search_log(config, &opening).await;
+        if !matches!(state, Ok(LoggedState::NotClosed | LoggedState::Closed)) {
+            let reason = state.err().unwrap_or("the log does not have it");
+            return Err(other_error(format!(
+                "the opening `{opening}` has no subject key in {location}, and {reason}; see `usher subjects list`"
+            )));
+        }
+        if !force {
+            ensure_closed(&opening, state)?;
+        }
         format!(
             "`{opening}` has no subject key in {location}; the next backup erases any copy from its file\n"
         )
-    } else {
-        return Err(other_error(format!(
-            "the opening `{opening}` has no subject key in {location}; see `usher subjects list`"
-        )));
     };
 
     if !store.destroy(&opening).await.map_err(other_error)? {
@@ -119,13 +125,20 @@ async fn destroy(
     Ok(())
 }
 
+/// Returns what the log records of `opening`, or why that is unknown.
+async fn search_log(config: &Config, opening: &OpeningId) -> Result<LoggedState, &'static str> {
+    match tokio::time::timeout(LOG_SEARCH_TIMEOUT, logged_state(config, opening)).await {
+        Ok(state) => state.map_err(|_| "its log cannot be read (`usher audit check` says why)"),
+        Err(_) => Err("reading its log took too long"),
+    }
+}
+
 /// Fails unless the log records the close of `opening`.
-async fn ensure_closed(config: &Config, opening: &OpeningId) -> Result<(), RoleError> {
-    let state = match tokio::time::timeout(LOG_SEARCH_TIMEOUT, has_closed(config, opening)).await {
-        Ok(Ok(true)) => return Ok(()),
-        Ok(Ok(false)) => "has not closed".to_owned(),
-        Ok(Err(_)) => "may still be open: its log cannot be read (`usher audit check` says why)".to_owned(),
-        Err(_) => "may still be open: reading its log took too long".to_owned(),
+fn ensure_closed(opening: &OpeningId, logged: Result<LoggedState, &str>) -> Result<(), RoleError> {
+    let state = match logged {
+        Ok(LoggedState::Closed) => return Ok(()),
+        Ok(LoggedState::Absent | LoggedState::NotClosed) => "has not closed".to_owned(),
+        Err(reason) => format!("may still be open: {reason}"),
     };
 
     Err(other_error(format!(

@@ -59,9 +59,20 @@ async fn a_lost_key_stays_in_the_backup_until_it_is_destroyed() {
     restore(&mut site);
     site.run(&format!("grep -q {KEY} restored/subjects/concert.key"));
 
-    site.assert_refuses(&format!("{DESTROY} --force"), "has no subject key");
+    site.assert_refuses(DESTROY, "add --force");
     close_concert(&mut site).await;
     assert!(!site.run(&format!("{DESTROY}; {BACK_UP}")).contains("has lost"));
+    assert_eq!(copies_in_backup(&site, KEY), 0);
+}
+
+#[tokio::test]
+async fn force_erases_the_lost_key_of_an_open_sale_but_refuses_a_mistyped_id() {
+    let _permit = machine::light_permit().await;
+    let mut site = shell_with_backup().await;
+    site.run("rm data/subjects/concert.key");
+
+    site.assert_refuses("usher subjects destroy --opening consert --force", "has no subject key");
+    site.run(&format!("{DESTROY} --force; {BACK_UP}"));
     assert_eq!(copies_in_backup(&site, KEY), 0);
 }
 

@@ -8,21 +8,33 @@ use usher_events::ids::OpeningId;
 use super::reading::LogReader;
 use super::{AuditError, LogOptions};
 
-/// Returns whether the configured log records the close of `opening`.
-pub async fn has_closed(config: &Config, opening: &OpeningId) -> Result<bool, AuditError> {
+/// What the log records of an opening.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum LoggedState {
+    Absent,
+    NotClosed,
+    Closed,
+}
+
+/// Returns what the configured log records of `opening`.
+pub async fn logged_state(config: &Config, opening: &OpeningId) -> Result<LoggedState, AuditError> {
     let mut reader = LogReader::new(config, &LogOptions { log: None, as_of: None }, Some(opening))?;
-    let mut is_closed = false;
+    let mut state = LoggedState::Absent;
     let mut has_more = true;
 
-    while has_more && !is_closed {
-        let mut note_close = |class: &RecordClass<'_>| {
+    while has_more && state != LoggedState::Closed {
+        let mut note_state = |class: &RecordClass<'_>| {
             if let RecordClass::Counted(record) = class {
-                is_closed |= matches!(*record.event, Event::OpeningClosed(_));
+                match *record.event {
+                    Event::OpeningScheduled(_) => state = LoggedState::NotClosed,
+                    Event::OpeningClosed(_) => state = LoggedState::Closed,
+                    _ => {}
+                }
             }
         };
-        has_more = reader.validate_next_batch(None, &mut note_close).await?;
+        has_more = reader.validate_next_batch(None, &mut note_state).await?;
         // Reading a file may never yield, which would defeat a caller's timeout.
         tokio::task::yield_now().await;
     }
-    Ok(is_closed)
+    Ok(state)
 }
