@@ -18,6 +18,7 @@ use usher_import::PlanCommand;
 use usher_projector::ANALYST;
 use usher_runtime::shutdown::Shutdown;
 use usher_text::terminal::print;
+use usher_text::user_text::escape_line;
 
 use self::exit::ExitCodes;
 use self::launcher::{Launcher, Purpose, Settings};
@@ -343,7 +344,9 @@ async fn check_settings(settings: &Settings, options: &CheckOptions, codes: Exit
         .await
         .and_then(|()| ServicePaths::packaged().check_named_files(file, &settings.config));
     match (checked, file) {
-        (Ok(()), Some(file)) => print(&format!("the settings in {} are valid\n", file.display())),
+        (Ok(()), Some(file)) => {
+            print(&format!("the settings in {} are valid\n", escape_line(file.display())))
+        }
         (Ok(()), None) => print("no settings file was given; the environment's settings are valid\n"),
         (Err(error), _) => codes.fail(error),
     }

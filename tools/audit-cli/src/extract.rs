@@ -10,6 +10,7 @@ use usher_backup::extract::{self, ExtractWriter, Header, Trailer, WriteError};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_text::terminal;
+use usher_text::user_text::escape_line;
 
 use super::reading::LogReader;
 use super::{AuditError, LogOptions, receipt};
@@ -45,7 +46,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
 
     let mut text = format!(
         "Wrote {}: {} of `{opening}` as of {partition}.{}, and {}\n",
-        to.display(),
+        escape_line(to.display()),
         count_with_noun(trailer.seq, "event", "events"),
         trailer.end,
         count_with_noun(keys, "public receipt key", "public receipt keys"),

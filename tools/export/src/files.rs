@@ -11,6 +11,7 @@ use usher_audit::tables::{Row, Table, TableSource};
 use usher_audit_cli::AuditError;
 use usher_config::ExportFormat as Format;
 use usher_http::as_of::AsOf;
+use usher_text::user_text::escape_line;
 
 use super::{Options, csv, json_lines};
 
@@ -144,7 +145,7 @@ impl<'a> ExportFiles<'a> {
         let mut listed = String::new();
         for PartialFile { temporary_path: temporary, path, row_count: rows } in &self.partial_files {
             std::fs::rename(temporary, path).map_err(|error| file_error(path, error))?;
-            listed += &format!("{:>10} rows  {}\n", format_count(*rows), path.display());
+            listed += &format!("{:>10} rows  {}\n", format_count(*rows), escape_line(path.display()));
         }
         self.partial_files.clear();
         Ok(listed)
