@@ -13,9 +13,8 @@ use crate::ConfigError;
 
 /// Parsing TOML can take 500 times its size in memory. The default settings with all their comments take 17 KB.
 const MAX_SETTINGS_BYTES: usize = 1024 * 1024;
-/// Each table or value costs the parser up to 3 KB, and follows one of these marks. The limit allows 5,000 API keys.
-const MAX_MARKS: usize = 50_000;
-const MARKS: [char; 5] = ['=', ',', '.', '[', '{'];
+/// Each table or list costs the parser up to 3 KB. A file of the largest size that is full of API keys has 40,000.
+const MAX_TABLES_AND_LISTS: usize = 50_000;
 
 /// A settings file's text, and its path for error messages.
 pub(super) struct SettingsFile {
@@ -28,11 +27,32 @@ impl SettingsFile {
         let file_error = |cause: &dyn Display| ConfigError::File(format!("{}: {cause}", path.display()));
         let bytes = read_bounded(path, MAX_SETTINGS_BYTES).map_err(|cause| file_error(&cause))?;
         let text = text_file::decode(&bytes).map_err(|cause| file_error(&cause))?;
-        if text.matches(MARKS).count() > MAX_MARKS {
-            return Err(file_error(&"the file has too many values: is it a settings file?"));
+        if text.lines().map(count_tables_and_lists).sum::<usize>() > MAX_TABLES_AND_LISTS {
+            return Err(file_error(&format_args!(
+                "more than {MAX_TABLES_AND_LISTS} tables and lists: check that this is the settings file, and \
+                 remove the entries that are not needed"
+            )));
         }
         Ok(Self { path: path.to_owned(), text })
     }
+}
+
+/// Estimates without parsing: counts the opening brackets and the dots outside of strings and comments.
+fn count_tables_and_lists(line: &str) -> usize {
+    let mut count = 0;
+    let mut quote = None;
+    let mut chars = line.chars();
+    while let Some(c) = chars.next() {
+        match (quote, c) {
+            (None, '#') => break,
+            (None, '"' | '\'') => quote = Some(c),
+            (None, '[' | '{' | '.') => count += 1,
+            (Some('"'), '\\') => _ = chars.next(),
+            _ if quote == Some(c) => quote = None,
+            _ => {}
+        }
+    }
+    count
 }
 
 impl Provider for SettingsFile {
@@ -57,17 +77,22 @@ mod tests {
 
     #[test]
     fn a_file_that_is_too_large_to_be_settings_is_refused_before_it_is_parsed() {
-        let many_tables = format!("x = [{}", "{a=0},".repeat(20_000));
-        assert!(load(&many_tables).unwrap_err().contains("too many values"));
+        let many_tables = format!("x = [{}", "{a=0},".repeat(50_000));
+        assert!(load(&many_tables).unwrap_err().contains("more than 50000 tables and lists: check"));
         assert!(load(&"\n".repeat(super::MAX_SETTINGS_BYTES + 1)).unwrap_err().contains("too large"));
     }
 
     #[test]
-    fn a_file_can_have_a_key_for_each_door_of_a_large_chain() {
-        let key = |nth: usize| {
-            let fields = format!("name = 'door-{nth}'\nkind = 'operator'\nprefixes = ['venue-{nth}-']");
-            format!("[[auth.keys]]\n{fields}\nsha256 = '{nth:064}'\n")
-        };
-        assert_eq!(load(&String::from_iter((0..5_000).map(key))).unwrap().auth.keys.len(), 5_000);
+    fn a_file_can_be_full_of_keys_in_either_notation() {
+        let table = "[[auth.keys]]\nname='N'\nkind='operator'\nprefixes=['a']\nsha256='H'\n";
+        let inline = r#"{name="a.b.c.N",kind="operator",prefixes=["a","b","c"],sha256="H"}, # 1.2.3.4
+"#;
+        for (start, entry, end) in [("", table, ""), ("auth.keys = [", inline, "]")] {
+            let key =
+                |nth: usize| entry.replace('N', &format!("{nth:04}")).replace('H', &format!("{nth:064}"));
+            let count = super::MAX_SETTINGS_BYTES / key(0).len() - 1;
+            let text = format!("{start}{}{end}", String::from_iter((0..count).map(key)));
+            assert_eq!(load(&text).unwrap().auth.keys.len(), count);
+        }
     }
 }
