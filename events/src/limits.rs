@@ -4,3 +4,5 @@
 pub const MAX_SHOWINGS: usize = 5_000;
 /// The longest title, message, venue or region, in characters.
 pub const MAX_TEXT_CHARS: usize = 2_000;
+/// The maximum number of translations of a title.
+pub const MAX_LANGUAGES: usize = 20;

@@ -210,7 +210,7 @@ impl ImportError {
     /// Creates an error attributed to the price table. Errors that arise while reading the plan are
     /// reassigned by the caller.
     pub(super) fn new(cause: Cause, values: &[&dyn fmt::Display]) -> Self {
-        let values = Box::from_iter(values.iter().map(|value| format!("{value:.MAX_VALUE_CHARS$}")));
+        let values = Box::from_iter(values.iter().map(|value| crate::shorten(value, MAX_VALUE_CHARS)));
         Self {
             file: InputFile::Prices,
             kind: cause.kind(),

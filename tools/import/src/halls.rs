@@ -96,7 +96,7 @@ impl SeatEntry {
 
     fn add_note(&mut self, cause: Cause, text: &str) {
         if !text.trim().is_empty() {
-            self.notes.push((cause, format!("{:.MAX_NOTE_CHARS$}", text.trim())));
+            self.notes.push((cause, crate::shorten(text.trim(), MAX_NOTE_CHARS)));
         }
     }
 }

@@ -33,7 +33,7 @@ use usher_text::user_text::{escape_line, isolate};
 
 use self::cause::Cause;
 use self::encoding::note_lines;
-use self::files::{ImportError, ImportResult, InputFile, MappingCandidate, MappingField};
+use self::files::{ImportError, ImportResult, InputFile, MAX_ERRORS, MappingCandidate, MappingField};
 use self::prices::{PriceHints, TableMapping};
 use self::sheet::BYTES_PER_MB;
 
@@ -201,8 +201,7 @@ fn describe_price_table(plan: &Plan, imported: ImportResult) -> String {
 /// Lists the errors under the price table's name if all of them are in it, and otherwise under the plan's.
 fn describe_errors(faults: Vec<ImportError>, file: &Path, table: Option<&Path>) -> String {
     let named = table.filter(|_| faults.iter().all(|fault| fault.file == InputFile::Prices)).unwrap_or(file);
-    let mut output =
-        format!("{}: {} wrong", named.display(), count_with_noun(faults.len(), "thing is", "things are"));
+    let mut output = errors_heading(named, faults.len());
 
     let suggests_template = faults.iter().any(ImportError::suggests_template);
     output.extend(faults.into_iter().map(describe_error));
@@ -210,6 +209,12 @@ fn describe_errors(faults: Vec<ImportError>, file: &Path, table: Option<&Path>) 
         output.push_str("\nFor a table that usher can read, replace --prices with --price-template FILE.");
     }
     output
+}
+
+/// Readers stop at [`MAX_ERRORS`], so a file with that many may have more.
+fn errors_heading(file: &Path, count: usize) -> String {
+    let bound = if count >= MAX_ERRORS { "at least " } else { "" };
+    format!("{}: {bound}{} wrong", isolate(file.display()), count_with_noun(count, "thing is", "things are"))
 }
 
 /// Describes an error for a terminal. A question lists the flag for each answer, and favours none.
@@ -259,6 +264,15 @@ fn count_with_noun(count: usize, one: &str, many: &str) -> String {
     format!("{count} {}", if count == 1 { one } else { many })
 }
 
+/// Returns the first `max_chars` characters of `value`, with an ellipsis if it has more.
+fn shorten(value: impl std::fmt::Display, max_chars: usize) -> String {
+    let text = format!("{value:.*}", max_chars + 1);
+    match text.char_indices().nth(max_chars) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -299,6 +313,22 @@ mod tests {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(file.path(), json).unwrap();
         file
+    }
+
+    fn errors_in(text: &str) -> String {
+        check_plan(temp_file_with(text).path(), None, &PricingOptions::default()).unwrap_err().to_string()
+    }
+
+    #[test]
+    fn a_list_of_errors_that_was_cut_says_that_there_may_be_more() {
+        let output = errors_in(&format!(r#"{{"name": "x", "zones": [{}0]}}"#, "0,".repeat(MAX_ERRORS)));
+        assert!(output.contains(": at least 1000 things are wrong"), "{output:.200}");
+    }
+
+    #[test]
+    fn a_long_cell_is_quoted_with_an_ellipsis() {
+        let output = errors_in(&format!("Row,Seat,Kind\nA,1,{}", "x".repeat(1_000)));
+        assert!(output.contains(&format!("`{}…`", "x".repeat(200))), "{output}");
     }
 
     #[test]

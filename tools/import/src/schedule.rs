@@ -230,7 +230,7 @@ pub struct ScheduledShowing {
     showing: String,
     #[schema(example = "Paper Moons")]
     title: String,
-    #[serde(default, skip_serializing_if = "Titles::is_empty")]
+    #[serde(default, deserialize_with = "films::limited_titles", skip_serializing_if = "Titles::is_empty")]
     #[schema(value_type = BTreeMap<String, String>, required = false)]
     titles: Titles,
     #[serde(with = "rfc3339")]

@@ -3,7 +3,7 @@
 use garde::Validate;
 use jiff::tz::TimeZone;
 use usher_events::event::Beacon;
-use usher_events::limits::{MAX_SHOWINGS, MAX_TEXT_CHARS};
+use usher_events::limits::{MAX_LANGUAGES, MAX_SHOWINGS, MAX_TEXT_CHARS};
 use usher_events::plan::{Plan, Showing, Titles};
 use usher_events::policy::{Join, Policy};
 use usher_events::prices::PriceBasis;
@@ -19,8 +19,6 @@ const MAX_TOTAL_PLAN_SEATS: usize = 500_000;
 /// The maximum seats across an opening's showings, enough for a hundred games in the largest stadium. Each
 /// seat takes about ten bytes.
 const MAX_TOTAL_SHOWING_SEATS: usize = 10_000_000;
-/// The maximum number of translations of a title.
-const MAX_LANGUAGES: usize = 20;
 
 pub(crate) fn check_text(field: &str, text: &str) -> Result<(), Refusal> {
     if text.trim().is_empty() {
@@ -81,7 +79,13 @@ pub(crate) fn check_poster(url: Option<&String>) -> Result<(), Refusal> {
 
 /// Validates translated titles, whose keys must be language tags such as `ko` or `zh-Hant`.
 pub(crate) fn check_titles(field: &str, titles: &Titles) -> Result<(), Refusal> {
-    check_count_limit(field, titles.len(), "languages", MAX_LANGUAGES)?;
+    if titles.len() > MAX_LANGUAGES {
+        let count = titles.len();
+        let problem =
+            format!("{count} languages, but the limit is {MAX_LANGUAGES}; remove some translations");
+        return Err(Refusal::invalid(field, problem));
+    }
+
     for (tag, title) in titles {
         let mut parts = tag.split('-');
         let language = parts.next().unwrap_or_default();

@@ -431,3 +431,11 @@ fn a_closed_opening_refuses_setup_changes_except_for_its_message() {
         .then_refused(refusal());
     over.when(Command::SetMessage { message: Some("Thank you".to_owned()) }).then_accepted();
 }
+
+#[test]
+fn a_title_in_too_many_languages_is_refused_with_the_limit_and_a_remedy() {
+    let titles = ('a'..='u').map(|letter| (format!("a{letter}"), "Dune".to_owned())).collect();
+    unscheduled_opening().when(schedule_command(|request| request.titles = titles)).then_refused(
+        Refusal::invalid("titles", "21 languages, but the limit is 20; remove some translations"),
+    );
+}

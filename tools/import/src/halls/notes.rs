@@ -97,8 +97,9 @@ fn unread_comments(entries: &[SeatEntry], rows: &[Row]) -> Vec<(usize, String)> 
         .iter()
         .flat_map(|entry| entry.notes.iter().map(|(_, text)| (entry.line, text.as_str())))
         .collect();
-    let all =
-        rows.iter().flat_map(|row| row.comments().map(|text| (row.line, format!("{text:.MAX_NOTE_CHARS$}"))));
+    let all = rows
+        .iter()
+        .flat_map(|row| row.comments().map(|text| (row.line, crate::shorten(text, MAX_NOTE_CHARS))));
     all.filter(|(line, text)| !read.contains(&(*line, text.as_str()))).collect()
 }
 
@@ -144,7 +145,7 @@ fn significant_lines(entries: &[SeatEntry], ignored: &[&Row]) -> Vec<(usize, Str
     };
 
     let significant = ignored.iter().filter(is_significant);
-    significant.map(|row| (row.line, format!("{:.MAX_NOTE_CHARS$}", row.text()))).collect()
+    significant.map(|row| (row.line, crate::shorten(row.text(), MAX_NOTE_CHARS))).collect()
 }
 
 /// Gives seats whose cell has only a mark, such as `Kill`, the category of the other seats in their row. Otherwise

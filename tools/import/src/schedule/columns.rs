@@ -270,8 +270,12 @@ fn samples<'a>(headings: &Row, rows: &'a [Row]) -> Vec<Vec<&'a str>> {
     let width = rows.iter().chain([headings]).map(Row::width).max().unwrap_or(0);
     let mut samples = vec![Vec::new(); width];
     for row in rows.iter().filter(|row| row.non_empty_cells().nth(1).is_some() && !skipped::is_total(row)) {
+        // One cell can equal its heading by chance, as a film called "Film" does.
+        let is_heading = |at: usize| !row.cell(at).is_empty() && row.cell(at) == headings.cell(at);
+        let repeats_headings = (0..row.width()).filter(|at| is_heading(*at)).nth(1).is_some();
+
         for (at, (values, cell)) in samples.iter_mut().zip(&row.cells).enumerate() {
-            let is_value = !is_missing(cell) && cell != headings.cell(at);
+            let is_value = !(is_missing(cell) || (repeats_headings && is_heading(at)));
             if values.len() < SAMPLE_ROWS && is_value && !values.contains(&cell) {
                 values.push(cell);
             }

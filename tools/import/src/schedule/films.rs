@@ -6,8 +6,10 @@ mod tests;
 
 use std::collections::HashSet;
 
-use serde::{Deserialize, Serialize};
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer, Serialize};
 use usher_events::film::film_key;
+use usher_events::limits::MAX_LANGUAGES;
 use usher_events::plan::Titles;
 use usher_halls::without_format;
 
@@ -31,7 +33,7 @@ pub(super) const KOREAN: &str = "ko";
 pub struct KnownFilm {
     #[schema(example = "Paper Moons")]
     pub(super) title: String,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "first_titles")]
     #[schema(value_type = BTreeMap<String, String>, required = false)]
     pub(super) titles: Titles,
     pub(super) film_code: Option<String>,
@@ -42,6 +44,22 @@ pub struct KnownFilm {
 /// A film as a row or a showing describes it. The title is empty if a row has only the code. Import marks
 /// store a digest of its JSON, so a new field must be skipped when it is empty.
 pub(super) type Film = KnownFilm;
+
+/// Refuses more translations than a showing can have. Comparing two films compares every pair of their titles.
+pub(super) fn limited_titles<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Titles, D::Error> {
+    let titles = Titles::deserialize(deserializer)?;
+    match titles.len() {
+        0..=MAX_LANGUAGES => Ok(titles),
+        count => Err(D::Error::custom(format_args!(
+            "{count} languages, but the limit is {MAX_LANGUAGES}; remove some translations"
+        ))),
+    }
+}
+
+/// Keeps as many translations as a showing can have. A listed film has those of all its showings, so it may have more.
+fn first_titles<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Titles, D::Error> {
+    Ok(Titles::deserialize(deserializer)?.into_iter().take(MAX_LANGUAGES).collect())
+}
 
 pub(super) fn title_key(title: &str) -> String {
     film_key(&narrow(title))
@@ -113,7 +131,8 @@ impl Film {
         self.add_details(known);
     }
 
-    /// Adds the code and the titles that only `known` has. No title is lost, so that a file can correct one.
+    /// Adds the code and the titles that only `known` has, up to the limit of languages. No title is lost, so that a
+    /// file can correct one.
     fn add_identity(&mut self, known: &Self) {
         self.film_code = self.film_code.take().or_else(|| known.film_code.clone());
         if known.title.is_empty() {
@@ -133,7 +152,9 @@ impl Film {
 
         let new = Vec::from_iter(known.titles.iter().filter(|(_, title)| !self.has_title(title)));
         for (language, title) in new {
-            self.titles.entry(language.clone()).or_insert_with(|| title.clone());
+            if self.titles.len() < MAX_LANGUAGES {
+                self.titles.entry(language.clone()).or_insert_with(|| title.clone());
+            }
         }
     }
 

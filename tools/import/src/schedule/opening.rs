@@ -8,8 +8,10 @@ use serde_json::{Map, Value};
 use usher_events::halls::HallFacts;
 use usher_events::json::{self, Strict};
 use usher_events::plan::{Plan, SeatDetails, Seating};
+use usher_events::text::shorten_quotes;
 use usher_events::time::Timestamp;
 use usher_halls::StatedHall;
+use usher_halls::legacy::HallRecord;
 
 use super::chain::moved_rows;
 use super::draft_facts::keep_prices;
@@ -324,7 +326,13 @@ impl OpeningContent {
             let details = details.remove(&name).unwrap_or_default();
             (name, Plan { seating, details })
         };
-        let plans = plans.into_iter().map(with_details).collect();
+        let plans = BTreeMap::from_iter(plans.into_iter().map(with_details));
+
+        for (name, plan) in plans.iter().filter(|(name, plan)| HallRecord::decode(name, plan).is_none()) {
+            plan.check().map_err(|error| {
+                ScheduleError::Invalid(shorten_quotes(format_args!("plan `{name}`: {error}")))
+            })?;
+        }
         Ok(Self { plans, showings, sold: BTreeMap::new(), rehearsal, facts: halls })
     }
 

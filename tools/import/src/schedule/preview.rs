@@ -20,7 +20,7 @@ use super::warnings::{Warning, WarningKind};
 use super::{Change, Hall, Programme, ScheduleCheck, ScheduleLine, ScheduledShowing};
 use crate::cause::Cause;
 use crate::files::ImportError;
-use crate::{count_with_noun, describe_error};
+use crate::{describe_error, errors_heading};
 
 pub(super) const PRICES_REMEDY: &str = "state the standard prices with a table: --prices FILE --new-standard";
 const CHANGES: [(Change, &str); 8] = [
@@ -271,8 +271,7 @@ fn remedy(error: &ImportError) -> Option<&'static str> {
 }
 
 pub(super) fn errors(file: &Path, mut errors: Vec<ImportError>) -> String {
-    let mut text =
-        format!("{}: {} wrong", file.display(), count_with_noun(errors.len(), "thing is", "things are"));
+    let mut text = errors_heading(file, errors.len());
     let suggests_template = errors.iter().any(ImportError::suggests_template);
     errors.sort_by_key(|error| error.cause != Cause::SoldShowing);
     for error in errors {

@@ -223,3 +223,20 @@ fn merged_cells_repeat_a_films_details_with_its_title() {
     let read = films(&check_with(&file, options, json!({"draft": true})));
     assert_eq!(read, ["A | M1 | 12", "A | M1 | 12", "B", "B"]);
 }
+
+#[test]
+fn a_film_may_be_called_like_its_column() {
+    assert_eq!(read("Film", &["Film"], json!([])), ["Film"]);
+}
+
+#[test]
+fn a_showing_inherits_no_more_translations_than_it_can_have() {
+    let film = |language: &str| {
+        let titles = Titles::from_iter(
+            (0..1_000).map(|nth| (format!("{language}-{nth}"), format!("{language} {nth}"))),
+        );
+        json!({"title": "Dune", "titles": titles})
+    };
+    let showings = read("Film", &["Dune"], json!([film("de"), film("fr")]));
+    assert_eq!(showings[0].split(" | ").count(), 1 + MAX_LANGUAGES, "{showings:?}");
+}

@@ -7,9 +7,8 @@ use usher_events::plan::Plan;
 use usher_events::prices::{PriceBasis, Prices};
 use usher_events::time::Timestamp;
 use usher_halls::{BlockScope, StandardSource, named_amounts, price_differences, short_list};
-use usher_text::user_text::escape_line;
+use usher_text::user_text::{escape_line, isolate};
 
-use crate::count_with_noun;
 use crate::schedule::blocks;
 use crate::schedule::options::TablePurpose;
 use crate::schedule::other_openings::Occupancy;
@@ -17,8 +16,11 @@ use crate::schedule::prepared_halls::PreparedHalls;
 use crate::schedule::standard_changes::StandardChange;
 use crate::schedule::standards::{HallStandard, ShowingsByHall, Standards};
 use crate::schedule::{Hall, Programme, ScheduleCheck, ScheduleOptions, ScheduledShowing};
+use crate::{count_with_noun, shorten};
 
 pub(super) const NEW_STANDARD_HEADING: &str = "Standard prices from now on";
+/// Less than `short_list` keeps of an item, so that it never cuts off an isolation mark.
+const MAX_LISTED_NAME_CHARS: usize = 200;
 
 pub(in crate::schedule) fn summary(
     check: &ScheduleCheck,
@@ -44,6 +46,10 @@ pub(in crate::schedule) fn summary(
     }))
 }
 
+fn list_names(names: impl IntoIterator<Item = String>) -> String {
+    short_list(names.into_iter().map(|name| isolate(shorten(name, MAX_LISTED_NAME_CHARS))))
+}
+
 fn source(
     showing: &ScheduledShowing,
     standard: &HallStandard<'_>,
@@ -60,7 +66,7 @@ fn source(
     }
     if let Some(PriceBasis::Band(band)) = &showing.price_basis {
         let origin = if hall.has_band(&showing.prices, band) { "from the price table" } else { "kept" };
-        return format!("band `{band}`, {origin}");
+        return format!("band `{}`, {origin}", isolate(band));
     }
     if !standard.follows_a_standard(showing) {
         return "the showing's own, kept".to_owned();
@@ -113,7 +119,7 @@ fn price_lists(used: &ShowingsByHall<'_>, check: &ScheduleCheck, options: &Sched
     lists.sort_by_key(|(_, (count, _))| std::cmp::Reverse(*count));
     Vec::from_iter(lists.into_iter().flat_map(|((source, amounts), (count, halls))| {
         let count = count_with_noun(count, "showing", "showings");
-        [amounts, format!("  {source}: {count} in {}", short_list(halls.into_iter()))]
+        [amounts, format!("  {source}: {count} in {}", list_names(halls))]
     }))
 }
 
@@ -137,10 +143,7 @@ pub(super) fn changed_standards<'s>(
             .push(hall.place_name());
     }
 
-    halls
-        .into_iter()
-        .map(|(amounts, halls)| format!("{amounts} in {}", short_list(halls.into_iter())))
-        .collect()
+    halls.into_iter().map(|(amounts, halls)| format!("{amounts} in {}", list_names(halls))).collect()
 }
 
 /// Returns a note for each kind of thing that new standard prices do not reach: showings, halls and openings.
@@ -169,7 +172,7 @@ pub(in crate::schedule) fn left_out_of_new_standard(
     let is_used = |hall: &Hall| check.table_differences.iter().any(|it| it.is_about(hall));
     let differing = standards.all().filter(|it| it.table_difference().is_some() && !is_used(it.hall));
     let other_halls =
-        short_list(differing.map(|it| it.hall.place_name()).filter(|name| !changed.contains(name)));
+        list_names(differing.map(|it| it.hall.place_name()).filter(|name| !changed.contains(name)));
     let openings = short_list(openings.iter().map(|id| format!("`{id}`")));
 
     let mut left_out = Vec::new();
@@ -203,7 +206,11 @@ fn blocked_seats(hall: &Hall, plan: &Plan) -> Vec<String> {
         for seat in &block.seats {
             layout.remove(&seat.seat);
         }
-        lines.push(format!("{}, {} ({effect})", hall.place_name(), blocks::describe(block)));
+        lines.push(format!(
+            "{}, {} ({effect})",
+            isolate(hall.place_name()),
+            isolate(blocks::describe(block))
+        ));
     }
 
     let labels = SeatLabels::new(plan);
@@ -212,7 +219,19 @@ fn blocked_seats(hall: &Hall, plan: &Plan) -> Vec<String> {
         by_reason.entry(reason).or_default().extend(labels.label(seat).map(str::to_owned));
     }
     lines.extend(by_reason.into_iter().map(|(reason, seats)| {
-        format!("{}, {}: {reason} (in the plan)", hall.place_name(), short_list(seats.into_iter()))
+        format!("{}, {}: {} (in the plan)", isolate(hall.place_name()), list_names(seats), isolate(reason))
     }));
     lines
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_right_to_left_name_in_a_list_is_isolated_even_if_it_is_cut() {
+        let listed = list_names(["قاعة · Hall 1".to_owned(), "Hall 2".to_owned(), "ق".repeat(1_000)]);
+        let cut = "ق".repeat(MAX_LISTED_NAME_CHARS);
+        assert_eq!(listed, format!("\u{2068}قاعة · Hall 1\u{2069}, Hall 2, \u{2068}{cut}…\u{2069}"));
+    }
 }

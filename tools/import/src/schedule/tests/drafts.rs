@@ -118,3 +118,24 @@ fn an_error_in_a_draft_has_its_path_line_and_column() {
     }
     assert!(OpeningContent::from_draft("[]").unwrap_err().to_string().ends_with("this is not an object"));
 }
+
+#[test]
+fn a_draft_is_refused_if_a_title_has_too_many_languages() {
+    let with_languages = |count: usize| {
+        let mut draft = first_week();
+        draft["showings"][0]["titles"] =
+            Value::from_iter((0..count).map(|nth| (format!("en-{nth}"), "Dune")));
+        OpeningContent::from_draft(&draft.to_string())
+    };
+    assert!(with_languages(20).is_ok());
+    let message = with_languages(21).unwrap_err().to_string();
+    assert!(message.contains("showings[0].titles: 21 languages, but the limit is 20"), "{message}");
+}
+
+#[test]
+fn a_draft_is_refused_if_a_plan_is_invalid() {
+    let mut draft = first_week();
+    draft["details"]["star-hall-1"]["blocked"] = json!({"Z9": "pillar"});
+    let message = OpeningContent::from_draft(&draft.to_string()).unwrap_err().to_string();
+    assert_eq!(message, "plan `star-hall-1`: details.blocked: no seat `Z9`");
+}
