@@ -14,7 +14,7 @@ SELECT openings.opening, openings.rehearsal, showing, film, film_key, title, sta
        (paid - due) * (NOT is_paid_at_venue)::integer AS paid_online, (paid - due) * is_paid_at_venue::integer AS collected,
        CASE WHEN paid > due THEN paid_at END AS collected_at,
        CASE WHEN paid > due AND is_paid_at_venue THEN analytics.business_day(paid_at, time_zone) END AS collected_day,
-       due, refunded, refund_paid_at, checked_in_at, openings.as_of, openings.behind,
+       due, refunded, refund_paid_at, checked_in_at, sold.as_of, sold.behind,
        -- Migration 0057 explains these two.
        coalesce((
            SELECT name FROM shown_names
@@ -32,10 +32,12 @@ SELECT openings.opening, openings.rehearsal, showing, film, film_key, title, sta
        ), hall) AS hall_name,
        (SELECT film_code FROM analytics.films WHERE opening = openings.opening AND showing = sold.showing) AS film_code,
        (SELECT distributor FROM analytics.films WHERE opening = openings.opening AND showing = sold.showing) AS distributor
-FROM till_freshness openings
+FROM analytics.openings_v1 openings
 CROSS JOIN LATERAL (
     SELECT booked.showing, shown.body ->> 'title' AS title, shown.body ->> 'venue' AS venue, shown.body ->> 'plan' AS plan,
-           -- This subquery and the policy's name only the opening, so each runs once for all its seats.
+           -- A subquery that names only the opening runs once for all its seats, and never for an opening without any.
+           (SELECT as_of FROM till_freshness WHERE opening = openings.opening) AS as_of,
+           (SELECT behind FROM till_freshness WHERE opening = openings.opening) AS behind,
            (SELECT jsonb_object_agg(showing, spelling) FROM (
                 SELECT showing, first_value(spelling) OVER (PARTITION BY film_key ORDER BY at_offset, nth) AS spelling
                 FROM analytics.films WHERE opening = openings.opening
