@@ -118,7 +118,8 @@ async function wholeList(build) {
 async function yearsTill(build, parameter) {
   await restartQuery(build);
   const { body, seconds, megabytes } = await timedGet(build, `/v1/till?${PAST_YEAR}&${parameter}`);
-  assert.ok(body.split(VENUE).length > 364, "the till must have every day");
+  // CSV is UTF-16.
+  assert.ok(body.replaceAll("\0", "").split(VENUE).length > 364, "the till must have every day");
   return [seconds, megabytes];
 }
 
