@@ -31,6 +31,7 @@ use usher_outbound::fetch::FetchError;
 use usher_text::bounded_file::{MAX_FILE_BYTES, read_bounded};
 use usher_text::terminal::{fail, print};
 use usher_text::text_file;
+use usher_text::user_text::escape_line;
 
 use self::api::{Api, ListedVenue, PublishedOpening};
 use self::publish::PublishArgs;
@@ -264,7 +265,7 @@ async fn write_templates(key: SecretString, args: &TemplateArgs) -> Result<Strin
     let mut output = String::new();
     for (file, text) in files {
         std::fs::write(&file, text).map_err(|cause| file_error(&file, cause))?;
-        output += &format!("Wrote {}\n", file.display());
+        output += &format!("Wrote {}\n", escape_line(file.display()));
     }
     Ok(output)
 }

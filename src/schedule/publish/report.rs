@@ -71,14 +71,14 @@ pub(super) fn all_or_errors<T>(
             names(hidden.into_iter().flat_map(|it| it.0).collect())
         );
     }
-    Err(PublishError::Invalid(text.trim_end().to_owned()))
+    Err(PublishError::Invalid(indented(&text).trim_end().to_owned()))
 }
 
 /// Names every opening, because each needs somebody's attention.
 pub(super) fn failures(failures: &[(String, String)]) -> String {
     let text =
         String::from_iter(failures.iter().map(|(label, cause)| format!("{label}:\n{}", indented(cause))));
-    text.trim_end().to_owned()
+    indented(&text).trim_end().to_owned()
 }
 
 fn sale_period(draft: &Value) -> Option<String> {

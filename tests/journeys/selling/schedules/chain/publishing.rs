@@ -84,7 +84,7 @@ async fn a_mistyped_venue_an_overlap_or_other_standard_prices_publish_no_venue()
 
     let mistyped = [film(8), Row { venue: "Seol", ..film(8) }];
     let error = chain.publish_all("w2", &mistyped, FIRST).unwrap_err();
-    assert!(error.contains("(Seol):\n  usher knows no week at this venue"), "{error}");
+    assert!(error.contains("(Seol):\n    usher knows no week at this venue"), "{error}");
 
     let error = chain.publish_all("w2", &[film(8), in_seoul(film(1))], "--apply").unwrap_err();
     assert!(error.contains("`seoul-w2`") && error.contains("of the opening `seoul-w1`"), "{error}");
