@@ -2,17 +2,21 @@
 //! the past, and a visitor missing from them may well have a place or seats. For the same reason, a view that
 //! has stalled behind the log never says that something does not exist.
 
+mod reports;
+
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use parking_lot::Mutex;
 use tokio::time::Instant;
+use usher_events::time::Timestamp;
 use usher_http::problem::{Problem, ProblemType};
 use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_projector::progress::{EndOffset, Progress};
 use usher_projector::store::{AsOf, ViewError};
 
+use self::reports::EndReports;
 use crate::state::{QueryServices, view_unavailable};
 use crate::views::after::RequiredViews;
 
@@ -112,6 +116,8 @@ struct PartitionProgress {
     /// The most recent of the log's ends that any store has reported. A store that goes back in time reports an older
     /// one, which must not be mistaken for a shorter log.
     end: Option<EndOffset>,
+    /// No projector reports the log's end, so any view may be behind.
+    is_end_outdated: bool,
     observed_at: Option<Instant>,
 }
 
@@ -127,6 +133,7 @@ impl PartitionProgress {
 #[derive(Debug, Default)]
 struct PartitionState {
     progress: Mutex<PartitionProgress>,
+    end_reports: Mutex<EndReports>,
     /// Lets one request read the progress for all that are waiting.
     refresh_lock: tokio::sync::Mutex<()>,
 }
@@ -186,7 +193,8 @@ impl RebuildGuard {
         partition: Partition,
         views: RequiredViews,
     ) -> Result<(), Problem> {
-        let is_behind = self.known(partition).of(views).any(|view| view.is_behind_since_stall());
+        let known = self.known(partition);
+        let is_behind = known.is_end_outdated || known.of(views).any(|view| view.is_behind_since_stall());
         if is_behind { Err(view_stalled_error()) } else { Ok(()) }
     }
 
@@ -194,8 +202,13 @@ impl RebuildGuard {
     pub(crate) fn check_not_found(&self, partition: Partition, position: Offset) -> Result<(), Problem> {
         self.check_no_data_lost(partition, position)?;
 
+        let known = self.known(partition);
+        if known.is_end_outdated {
+            return Err(view_stalled_error());
+        }
+
         // The position tells which view was read. The other one may be healthy, and its 404 is then true.
-        let views = || self.known(partition).of(RequiredViews::Both);
+        let views = || known.of(RequiredViews::Both);
         let is_at_stall = views().any(|view| view.is_behind_since_stall() && position <= view.position);
         let is_catching_up = views().any(|view| position < view.end_when_stalled)
             && views().all(|view| position < view.end_when_stalled.max(view.earlier_high_water_mark.0));
@@ -222,12 +235,28 @@ impl RebuildGuard {
         known.observed_at = Some(now);
 
         let mut is_filled = true;
-        let PartitionProgress { queue, booking, end, .. } = &mut *known;
+        let PartitionProgress { queue, booking, end, is_end_outdated, .. } = &mut *known;
         for (name, view) in [("queue", queue), ("booking", booking)] {
             let Some(found) = progress.iter().find(|known| known.projection == name) else { continue };
             let view = view.get_or_insert_with(|| ViewProgress::new(found.position, *end, now));
             view.record_position(found.position, *end, now);
+            if *is_end_outdated {
+                // A projector that has just returned still has to apply what it missed.
+                view.end_when_stalled = end.map_or(0, |end| end.offset);
+            }
             is_filled &= view.is_filled();
+        }
+        is_filled
+    }
+
+    /// Records one poll of a partition's views, and returns whether none of them is being refilled.
+    fn record_poll(&self, partition: Partition, progress: &[Progress], now: Timestamp) -> bool {
+        let is_filled = self.record_progress(partition, progress, Instant::now());
+
+        // A store that cannot be read says nothing about the projectors.
+        if let Some(slot) = self.partition_state(partition).filter(|_| !progress.is_empty()) {
+            let is_overdue = slot.end_reports.lock().record(progress, now);
+            slot.progress.lock().is_end_outdated = is_overdue;
         }
         is_filled
     }
@@ -275,7 +304,7 @@ impl QueryServices {
         };
         let progress = tokio::time::timeout(PROGRESS_TIMEOUT, progress).await;
         let progress = progress.ok().and_then(Result::ok).unwrap_or_default();
-        self.rebuild_guard.record_progress(partition, &progress, Instant::now())
+        self.rebuild_guard.record_poll(partition, &progress, Timestamp::now())
     }
 
     /// Like [`Self::refresh_progress`], for all partitions. They are read together unless that fails.
@@ -287,7 +316,7 @@ impl QueryServices {
         let mut is_filled = true;
         if let Ok(Ok(all)) = all {
             for (partition, progress) in (0..).zip(all) {
-                is_filled &= self.rebuild_guard.record_progress(partition, &progress, Instant::now());
+                is_filled &= self.rebuild_guard.record_poll(partition, &progress, Timestamp::now());
             }
         } else {
             for partition in 0..partitions {
@@ -309,8 +338,6 @@ pub(crate) async fn poll_progress(services: Weak<QueryServices>) {
 
 #[cfg(test)]
 mod tests {
-    use usher_events::time::Timestamp;
-
     use super::*;
 
     /// Returns whether the queue view is served after each observation of (position, log end, elapsed
@@ -406,6 +433,20 @@ mod tests {
     fn stalled_view_denies_nothing_until_it_has_caught_up() {
         let observations = [(400, 400, 0), (400, 450, 29), (400, 500, 30), (499, 510, 31), (500, 520, 32)];
         assert_eq!(may_deny_after_each(observations), [true, true, false, false, true]);
+    }
+
+    #[test]
+    fn view_denies_nothing_without_a_projector_and_until_one_has_caught_up() {
+        let rebuild_guard = RebuildGuard::new(1);
+        let polls = [(400, (400, 0), 0), (400, (400, 0), 30), (420, (450, 60), 60), (450, (450, 61), 61)];
+
+        let may_deny = polls.map(|(position, end, now_s)| {
+            rebuild_guard.record_poll(0, &[stored("booking", position, Some(end))], Timestamp(now_s * 1_000));
+            let may_find_nothing = rebuild_guard.check_not_stalled(0, RequiredViews::Booking).is_ok();
+            assert!(rebuild_guard.check(0, RequiredViews::Both).is_ok(), "what the view has must be served");
+            [rebuild_guard.check_not_found(0, position).is_ok(), may_find_nothing]
+        });
+        assert_eq!(may_deny, [[true; 2], [false; 2], [false; 2], [true; 2]]);
     }
 
     #[test]
