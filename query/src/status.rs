@@ -179,6 +179,11 @@ impl CachedStatus {
         self.inventory.halls.as_ref().filter(|_| !self.inventory.is_stale())
     }
 
+    /// Whether the booking view stalled before it got the opening's showings.
+    pub(crate) fn is_missing_from_booking_view(&self) -> bool {
+        self.inventory.is_missing
+    }
+
     /// Returns the opening's showings, if they are known.
     pub(crate) fn showings(&self) -> Option<&Versioned<Arc<ShowingList>>> {
         self.inventory.halls.as_ref().map(|halls| &halls.showings)

@@ -65,6 +65,7 @@ async fn list_halls(
         state.hall_histories.hall_history(&opening, partition).await.map_err(view_unavailable)?.value;
     if history.plans.is_empty() {
         state.reject_unknown_opening(&opening, at_least).await?;
+        state.check_showings_known(&opening, partition, showings.position).await?;
     }
 
     let mut plans = BTreeMap::new();

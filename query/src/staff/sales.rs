@@ -208,6 +208,9 @@ impl QueryState {
     ) -> Result<(Sales, Offset), Problem> {
         // Read the showings first, so that their log position is a lower bound for all later reads.
         let listed = self.read_showings(opening, partition, previous.as_deref()).await?;
+        if listed.value.is_empty() {
+            self.check_showings_known(opening, partition, listed.position).await?;
+        }
         let mut guests = self.read_guests(opening, partition, previous.as_deref()).await?;
         let hall_changes =
             self.hall_change_log(opening, partition, Freshness::latest(listed.position)).await?;

@@ -22,6 +22,7 @@ use usher_projector::store::AsOf;
 use crate::state::{QueryState, view_unavailable};
 use crate::status::counts::OpeningSeatCounts;
 use crate::status::showings::ShowingList;
+use crate::views::after::RequiredViews;
 use crate::views::cache::{Cached, Freshness};
 
 /// The booking view is checked at least this often, because recorded changes may be missing while the queue
@@ -288,6 +289,21 @@ impl QueryState {
             }
         };
         Ok(HallSummary { counts, showings })
+    }
+
+    /// Returns 503 if the booking view has stalled at `position`, before it got the opening's showings. Call it before
+    /// saying that there are none.
+    pub(crate) async fn check_showings_known(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        position: Offset,
+    ) -> Result<(), Problem> {
+        let Err(stalled) = self.rebuild_guard.check_not_stalled(partition, RequiredViews::Booking) else {
+            return Ok(());
+        };
+        let change_log = self.hall_change_log(opening, partition, Freshness::latest(0)).await?;
+        if change_log.value.is_list_unchanged_since(position) { Ok(()) } else { Err(stalled) }
     }
 
     /// Returns the new names of venues and halls that an opening has stated or inherited.

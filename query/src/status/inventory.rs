@@ -20,6 +20,8 @@ use crate::views::after::RequiredViews;
 pub(super) struct Inventory {
     /// `None` if this instance has never been able to read the seat counts and showings.
     pub(super) halls: Option<HallSummary>,
+    /// Whether `halls` is `None` because the booking view stalled before it got the opening's showings.
+    pub(super) is_missing: bool,
     pub(super) seats_left: SeatsLeft,
     /// Whether the opening has showings, and sales are paused after a restore.
     pub(super) are_sales_paused: bool,
@@ -71,20 +73,40 @@ impl QueryState {
         let read = async {
             self.require_filled(partition, RequiredViews::Booking).await?;
             let halls = self.hall_summary(opening, partition, queue, previous.halls.as_ref()).await?;
-            Ok((
-                self.seats_left(opening, partition, policy, &halls, &previous.only_reserved_cache).await?,
-                halls,
-            ))
+            if halls.showings.value.showings.is_empty()
+                && self.check_showings_known(opening, partition, halls.showings.position).await.is_err()
+            {
+                return Ok(None);
+            }
+            let seats_left =
+                self.seats_left(opening, partition, policy, &halls, &previous.only_reserved_cache).await?;
+            Ok(Some((seats_left, halls)))
+        };
+        // A stalled view may never catch up, and what it has is better than nothing.
+        let waits_for_catch_up = || {
+            previous.halls.is_some()
+                || self.rebuild_guard.check_not_stalled(partition, RequiredViews::Booking).is_ok()
         };
         match self.booking_view_breaker.guard(read).await {
-            Ok((_, halls))
-                if previous.stale_until_position.is_some_and(|until| halls.position() < until.min(queue)) =>
+            Ok(Some((_, halls)))
+                if previous.stale_until_position.is_some_and(|until| halls.position() < until.min(queue))
+                    && waits_for_catch_up() =>
             {
                 previous
             }
-            Ok((seats_left, halls)) => {
-                Inventory { halls: Some(halls), seats_left, stale_until_position: None, ..previous }
-            }
+            Ok(Some((seats_left, halls))) => Inventory {
+                halls: Some(halls),
+                is_missing: false,
+                seats_left,
+                stale_until_position: None,
+                ..previous
+            },
+            Ok(None) => Inventory {
+                is_missing: true,
+                is_rehearsal: previous.is_rehearsal,
+                stale_until_position: Some(queue),
+                ..Inventory::default()
+            },
             Err(_) => Inventory { stale_until_position: Some(queue), ..previous },
         }
     }

@@ -210,9 +210,17 @@ struct OpeningReader<'a> {
 impl<'a> OpeningReader<'a> {
     async fn load(&mut self, opening: &'a OpeningId) -> Result<(), Problem> {
         let Entry::Vacant(entry) = self.counters.entry(opening) else { return Ok(()) };
-        let at_least = self.after.position(self.state.partition_of(opening));
+        let partition = self.state.partition_of(opening);
+        let freshness = Freshness { at_least: self.after.position(partition), max_staleness: CACHE_TTL };
 
-        match SeatCounter::new(self.state, opening, Freshness { at_least, max_staleness: CACHE_TTL }).await {
+        // One opening that a stalled view lacks must not take down the timetable of all others.
+        let status = self.state.status(opening, partition, freshness).await?;
+        if status.value.as_ref().is_some_and(|status| status.is_missing_from_booking_view()) {
+            entry.insert(None);
+            return Ok(());
+        }
+
+        match SeatCounter::new(self.state, opening, freshness).await {
             Ok(counter) => entry.insert(Some(counter)),
             Err(problem) if problem.kind() == "not-found" => entry.insert(None),
             Err(problem) => return Err(problem),

@@ -1,6 +1,6 @@
 //! A view that has stalled behind the log serves what it has, and never says that something does not exist.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use crate::fixtures::*;
 use crate::requests::{OPERATOR_KEY, TestRequest, get};
@@ -14,6 +14,15 @@ fn as_staff(path: &str) -> TestRequest {
 /// Lets the views' positions be polled for `seconds` of the paused clock.
 async fn pass(seconds: u64) {
     tokio::time::sleep(Duration::from_secs(seconds)).await;
+}
+
+/// Repeats a request until it gets `status`. Cached responses expire by the real clock, not by the paused one.
+async fn wait_for_status(app: &TestApp, path: &str, status: u16) {
+    let deadline = Instant::now() + Duration::from_secs(20);
+    while app.send(&as_staff(path)).await.status != status {
+        assert!(Instant::now() < deadline, "{path} never responded with {status}");
+        tokio::task::yield_now().await;
+    }
 }
 
 #[tokio::test(start_paused = true)]
@@ -68,4 +77,43 @@ async fn views_that_stall_while_they_are_served_deny_no_ticket_or_showing() {
         app.send(&as_staff(path)).await.expect_problem(503, "view-filling");
     }
     app.send(&as_staff(&format!("/tickets/{ANN}"))).await.expect_status(200);
+}
+
+#[tokio::test(start_paused = true)]
+async fn showings_that_were_refused_before_the_stall_was_noticed_are_served_afterwards() {
+    let (known, sale) = (events_until_hold(ANN), [booking_confirmed(ANN, hold_id(1), &["A1", "A2"])]);
+    let app = TestApp::without_views("premiere", known.len() + sale.len());
+    app.apply_events("premiere", known).await;
+    app.apply_to_queue_view("premiere", &sale).await;
+
+    for status in [503, 200] {
+        for path in ["/showings", "/venues"] {
+            wait_for_status(&app, path, status).await;
+        }
+        pass(32).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn opening_that_the_stalled_booking_view_lacks_does_not_look_empty() {
+    let app = TestApp::without_views("premiere", 0);
+    let scheduled = [opening_scheduled().into()];
+    pass(2).await;
+    app.grow_log("premiere", 1);
+    app.apply_to_queue_view("premiere", &scheduled).await;
+    app.send(&as_staff("")).await.expect_status(200);
+    let paths = ["/showings", "/venues", "/halls", "/sales"];
+
+    pass(32).await;
+    for path in paths {
+        wait_for_status(&app, path, 503).await;
+    }
+    assert_eq!(app.send(&as_staff("")).await.expect_status(200)["seats_unknown"], true);
+
+    app.apply_to_booking_view("premiere", &scheduled).await;
+    pass(2).await;
+    for path in paths {
+        wait_for_status(&app, path, 200).await;
+    }
+    assert!(app.send(&as_staff("")).await.expect_status(200).get("seats_unknown").is_none());
 }
