@@ -5,6 +5,7 @@ use axum::response::Response;
 use serde::Deserialize;
 use usher_events::event::Party;
 use usher_events::ids::{OpeningId, Ticket};
+use usher_events::limits::MAX_TEXT_CHARS;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
 use usher_opening::Command;
@@ -13,7 +14,6 @@ use utoipa_axum::routes;
 
 use super::callers::TicketOwner;
 use super::openapi::TicketResponse;
-use super::stated::MAX_QUERY_BYTES;
 use super::{SharedState, response};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
@@ -39,7 +39,7 @@ impl DeclineParams {
     fn into_command(self, ticket: Ticket) -> Command {
         let party = Party { seats: self.seats.unwrap_or(1), wheelchair: self.wheelchair.unwrap_or(false) };
         match self.venue {
-            Some(venue) if self.away == Some(true) && venue.len() <= MAX_QUERY_BYTES => {
+            Some(venue) if self.away == Some(true) && venue.chars().count() <= MAX_TEXT_CHARS => {
                 Command::WaitForVenue { ticket, venue, party }
             }
             _ => Command::Decline { ticket },
@@ -104,4 +104,19 @@ async fn stop_waiting_for_venue(
     TicketOwner(actor): TicketOwner,
 ) -> Result<Response, Problem> {
     response::created_as_ok(state.decide(opening, None, actor, Command::StopWaiting { ticket }).await)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn visitor_can_wait_for_a_venue_with_the_longest_name_in_any_script() {
+        let waits = |syllables| {
+            let venue = Some("가".repeat(syllables));
+            let params = DeclineParams { away: Some(true), venue, seats: None, wheelchair: None };
+            matches!(params.into_command(Ticket::HOUSE), Command::WaitForVenue { .. })
+        };
+        assert_eq!([MAX_TEXT_CHARS, MAX_TEXT_CHARS + 1].map(waits), [true, false]);
+    }
 }

@@ -6,8 +6,9 @@ use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use usher_events::metadata::Metadata;
 
-/// The longest query string whose statements count. It bounds the writer's work, and any venue's name fits.
-pub(super) const MAX_QUERY_BYTES: usize = 4 * 1024;
+/// The longest query string whose statements count. It bounds the writer's work, and lets a statement fit into the
+/// headers of a forwarded batch. A venue's name of up to 450 Hangul syllables fits.
+const MAX_QUERY_BYTES: usize = 4 * 1024;
 
 /// Describes the query parameter `method`, which [`Stated`] reads.
 #[derive(utoipa::IntoParams)]
