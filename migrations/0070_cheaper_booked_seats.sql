@@ -9,7 +9,7 @@ SET LOCAL lock_timeout = '5s';
 ALTER FUNCTION analytics.business_day(timestamptz, text) IMMUTABLE;
 
 CREATE OR REPLACE VIEW analytics.booked_seats_v3 AS
-SELECT openings.opening, openings.rehearsal, showing, film, film_key, title, starts_at, ends_at, business_day, venue, hall, seat,
+SELECT openings.opening, openings.rehearsal, showing, film, film_key, sold.title, starts_at, ends_at, business_day, venue, hall, seat,
        zone, "row", number, category, ticket_type, sold_by, channel, ticket, booking, booked_at, cancelled_at, currency, paid,
        (paid - due) * (NOT is_paid_at_venue)::integer AS paid_online, (paid - due) * is_paid_at_venue::integer AS collected,
        CASE WHEN paid > due THEN paid_at END AS collected_at,
