@@ -42,6 +42,7 @@ BEGIN
             ('shown_names', 'hall_key', 'true')
         ) columns (relation, name, scope)
     LOOP
+        EXECUTE format('DROP TRIGGER IF EXISTS shorten_%2$s ON %1$s', shortened.relation, shortened.name);
         EXECUTE format('CREATE TRIGGER shorten_%2$s BEFORE INSERT OR UPDATE OF %2$I ON %1$s FOR EACH ROW
                         WHEN (octet_length(NEW.%2$I) > 1000) EXECUTE FUNCTION analytics.shorten_column(%2$L)',
                        shortened.relation, shortened.name);

@@ -145,7 +145,7 @@ enum CommandError {
     Response(#[from] serde_json::Error),
     #[error("--time-zone: {0}")]
     TimeZone(#[from] TemplateError),
-    #[error("nothing was changed, because --strict allows no warnings\n{0}")]
+    #[error("nothing was changed, because --strict allows no warnings\n  {}", .0.replace('\n', "\n  "))]
     Strict(String),
     #[error("--halls-from: no current opening's id matches `{0}`; check the pattern, and put it in quotes")]
     NoMatchingOpening(String),

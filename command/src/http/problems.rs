@@ -46,7 +46,7 @@ pub(super) fn from_refusal(refusal: &Refusal) -> Problem {
             problem.with("showing", showing).with("until", until.to_rfc3339())
         }
         Refusal::UnknownSeats { showing, seats } => problem.with("showing", showing).with("seats", seats),
-        Refusal::Invalid { field, .. } => problem.field(&field),
+        Refusal::Invalid { field, .. } => problem.field(field),
         Refusal::WrongState { state } => problem.with("state", state),
         Refusal::AlreadyServed { state } => problem.with("state", state),
         Refusal::Full { max_tickets } | Refusal::TooManyTickets { max_tickets } => {

@@ -25,10 +25,10 @@ pub async fn logged_state(config: &Config, opening: &OpeningId) -> Result<Logged
     while has_more && state != LoggedState::Closed {
         let mut note_state = |class: &RecordClass<'_>| {
             if let RecordClass::Counted(record) = class {
-                match *record.event {
-                    Event::OpeningScheduled(_) => state = LoggedState::NotClosed,
-                    Event::OpeningClosed(_) => state = LoggedState::Closed,
-                    _ => {}
+                if matches!(*record.event, Event::OpeningScheduled(_)) {
+                    state = LoggedState::NotClosed;
+                } else if matches!(*record.event, Event::OpeningClosed(_)) {
+                    state = LoggedState::Closed;
                 }
             }
         };

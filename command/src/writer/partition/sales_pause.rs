@@ -7,6 +7,7 @@
 use usher_events::event::{Event, SalesPause, TicketState};
 use usher_events::ids::{Actor, OpeningId, Ticket};
 use usher_events::time::Timestamp;
+use usher_events::{queue_events, sale_events, setup_events, writer_events};
 use usher_opening::{CommandResult, Opening, Request};
 
 use super::Partition;
@@ -44,7 +45,7 @@ impl<T> Partition<T> {
             }
             // The seats of an expired hold are free.
             Event::BookingConfirmed(booking) => booking.late && !matches!(request.actor, Actor::Operator(_)),
-            _ => false,
+            setup_events!() | queue_events!() | sale_events!() | writer_events!() => false,
         }
     }
 

@@ -202,7 +202,9 @@ impl Chain {
 /// Asserts that one `note` or `warning` in `output`, with its remedy, contains all `parts`.
 #[track_caller]
 fn assert_says(output: &str, kind: &str, parts: &[&str]) {
-    let joined = output.replace("\n  ", " ");
+    // An error's further lines are indented.
+    let (preview, error) = output.split_once("usher: nothing was changed").unwrap_or((output, ""));
+    let joined = format!("{preview}{}", error.replace("\n  ", "\n")).replace("\n  ", " ");
     let is_wanted = |line: &str| line.starts_with(kind) && parts.iter().all(|part| line.contains(part));
     assert!(joined.lines().any(is_wanted), "expected a {kind} with {parts:?}:\n{output}");
 }

@@ -54,7 +54,8 @@ impl ScheduleError {
         if lines.is_empty() {
             return Ok(());
         }
-        Err(Self::Invalid(format!("nothing was changed, because a price may be wrong{lines}")))
+        let indented = lines.replace('\n', "\n  ");
+        Err(Self::Invalid(format!("nothing was changed, because a price may be wrong{indented}")))
     }
 }
 
