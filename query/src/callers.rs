@@ -58,7 +58,7 @@ pub(crate) struct OpeningStaff {
     venues: VenueAccess,
 }
 
-/// The `after` query parameter, whatever others the route has.
+/// Reads the `after` query parameter, and ignores all other parameters.
 #[derive(Deserialize)]
 struct AfterQuery {
     after: Option<AsOf>,

@@ -12,7 +12,7 @@ const TAKEOVER_BACKOFF: Backoff =
 const RECENT_TAKEOVER_MS: i64 = 5_000;
 /// How long to wait before taking a partition back from an instance that took it over recently.
 const TAKE_BACK_AFTER_MS: i64 = 1_000;
-/// How long another instance's takeover can be under way before it lands.
+/// The longest time from another instance starting a takeover until its record is in the log.
 const COMPETITION_MS: i64 = 10_000;
 
 /// The partition's assignment to this instance, and the backoff between takeovers. Every attempt counts as
