@@ -164,10 +164,12 @@ async function endBlocks({ client, halls }, reasons) {
   const inferred = [];
   const repaired = [];
   for (const hall of halls) {
-    const lasting = hall.blocks.filter(({ scope, reason }) => scope === "lasting" && reasons.includes(reason));
+    // The public plan may hide a label, so the reasons must come from the hall's blocks.
+    const ending = hall.blocks.filter(({ reason }) => reasons.includes(reason));
+    const lasting = ending.filter(({ scope }) => scope === "lasting");
     const idsIn = (/** @type {Block[]} */ blocks) =>
       idsOf(hall.seats.filter((seat) => blocksOn(blocks, [seat]).length > 0));
-    const inPlan = idsOf(hall.seats.filter(({ reason }) => reason && reasons.includes(reason)));
+    const inPlan = idsIn(ending.filter(({ scope }) => scope === "layout"));
     const others = idsIn(lasting).filter((id) => !inPlan.includes(id));
 
     for (const block of lasting.filter((it) => it.is_inferred))
