@@ -99,15 +99,27 @@ resource "aws_cloudwatch_log_group" "blocked" {
   retention_in_days = 30
 }
 
-# Logs only blocked requests, with credentials redacted.
+# Logs only blocked requests. Each entry has the client's address, so it must have no credential, and nothing that can
+# name a queue ticket, a hold or a booking.
 resource "aws_wafv2_web_acl_logging_configuration" "blocked" {
   region                  = local.global
   resource_arn            = aws_wafv2_web_acl.this.arn
   log_destination_configs = [aws_cloudwatch_log_group.blocked.arn]
 
   redacted_fields {
-    single_header {
-      name = "authorization"
+    uri_path {}
+  }
+
+  redacted_fields {
+    query_string {}
+  }
+
+  dynamic "redacted_fields" {
+    for_each = ["authorization", "cookie", "referer", "x-forwarded-uri"]
+    content {
+      single_header {
+        name = redacted_fields.value
+      }
     }
   }
 

@@ -110,9 +110,12 @@ def test_the_flood_limit_can_be_set() -> None:
     assert flood_limit("prod") == 1_500_000
 
 
-def test_the_firewall_logs_only_blocked_requests_and_no_credentials() -> None:
+def test_the_firewall_logs_only_blocked_requests_and_no_credentials_or_queue_tickets() -> None:
     logging = root("prod").one("aws_wafv2_web_acl_logging_configuration")
-    assert [it["single_header"] for it in logging["redacted_fields"]] == [[{"name": "authorization"}]]
+    redacted = logging["redacted_fields"]
+    headers = {header["name"] for it in redacted for header in it["single_header"]}
+    assert headers == {"authorization", "cookie", "referer", "x-forwarded-uri"}
+    assert any(it["uri_path"] for it in redacted) and any(it["query_string"] for it in redacted)
     assert logging["logging_filter"][0]["default_behavior"] == "DROP"
 
 
