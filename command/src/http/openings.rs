@@ -227,6 +227,11 @@ async fn schedule_from_body(
     if let Command::Schedule(schedule) = &mut command {
         let is_left_out = |rule: &str| stated.policy.get(rule).is_none_or(Value::is_null);
         schedule.policy = schedule.policy.clone().with_api_defaults(!schedule.plans.is_empty(), is_left_out);
+        // A member's tickets are found by their pseudonym. Of the rules that store one, `rejoin` restricts joins the least.
+        let stores_pseudonyms = schedule.policy.uses_claims() || schedule.policy.max_per_source.is_some();
+        if state.claims.gives_member_tickets && !stores_pseudonyms && is_left_out("rejoin") {
+            schedule.policy.rejoin = true;
+        }
         schedule.rehearsal = rehearsal_field(is_rehearsal, &opening, &schedule.title);
     }
 

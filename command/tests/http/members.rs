@@ -12,12 +12,10 @@ use crate::http::forwarding::start_owner_and_non_owner;
 use crate::http::instance::Instance;
 use crate::http::requests::{MERCHANT_KEY, OPERATOR_KEY, TestRequest, patch, post, put, test_id, visitor};
 
-/// An opening that anyone may join, but that stores pseudonyms because members may come again.
+/// An opening that anyone may join, and whose policy says nothing about members.
 async fn sale_with_member_tickets() -> ClaimsFixture {
     let shop = ClaimsFixture::with_member_tickets().await;
-    let mut body = opening(-1);
-    body["policy"]["rejoin"] = json!(true);
-    shop.instance.open_with(body).await;
+    shop.instance.open_with(opening(-1)).await;
     shop
 }
 
@@ -123,6 +121,18 @@ async fn a_members_ticket_admits_them_then_shows_as_used_and_reveals_no_more_tha
         by_code[field] = used[field].clone();
     }
     assert_eq!(used, by_code);
+}
+
+#[tokio::test]
+async fn member_tickets_give_no_second_turn_where_claims_are_required() {
+    let shop = ClaimsFixture::with_member_tickets().await;
+    let mut body = opening(-1);
+    body["policy"]["join"] = json!("claim");
+    shop.instance.open_with(body).await;
+    book(&shop.instance, 'a', "kim", 1, &["G2"]).await;
+
+    assert_eq!(tickets_of(&shop.instance, "kim").await.len(), 1);
+    shop.instance.send(&join_as('b', "kim")).await.expect_problem(409, "already-served");
 }
 
 #[tokio::test]
