@@ -66,15 +66,15 @@ macro_rules! with_showing_changes {
             /// True ends the sale for good, also at the box office. Bookings stay valid, and only their seats stay occupied.
             #[schema(value_type = bool, required = false)]
             sale_ended: Option<bool>,
-            /// The film's code; null removes it. So does a new `title`, unless this field is sent with it.
+            /// The film's code; null removes it. Required with a new `title` if the showing has one.
             #[serde(default, deserialize_with = "deserialize_present")]
             #[schema(value_type = Option<String>)]
             film_code: Option<Option<String>>,
-            /// The film's age rating; null removes it. So does a new `title`, unless this field is sent with it.
+            /// The film's age rating; null removes it. Required with a new `title` if the showing has one.
             #[serde(default, deserialize_with = "deserialize_present")]
             #[schema(value_type = Option<String>)]
             age_rating: Option<Option<String>>,
-            /// The film's distributor; null removes it. So does a new `title`, unless this field is sent with it.
+            /// The film's distributor; null removes it. Required with a new `title` if the showing has one.
             #[serde(default, deserialize_with = "deserialize_present")]
             #[schema(value_type = Option<String>)]
             distributor: Option<Option<String>>,

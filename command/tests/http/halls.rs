@@ -8,7 +8,7 @@ use usher_log::simulated::SimulatedLog;
 use crate::http::fixtures::{CONCERT_PATH, hold, opening, schedule, timestamp_from_now};
 use crate::http::forwarding::{FORWARD_TIMEOUT, instance_at, refusing_address, start_listening_instance};
 use crate::http::instance::{Instance, PARTITION_COUNT, POLLING_WAIT};
-use crate::http::requests::{OPERATOR_KEY, RESTRICTED_OPERATOR_KEY, TestRequest, patch, post, put};
+use crate::http::requests::{OPERATOR_KEY, RESTRICTED_OPERATOR_KEY, TestRequest, patch, post, put, test_id};
 
 fn publish(id: &str, body: &Value) -> TestRequest {
     put(format!("/v1/openings/{id}")).bearer(OPERATOR_KEY).json(body)
@@ -143,6 +143,47 @@ async fn a_seat_that_is_out_of_service_cannot_be_held_or_freed_until_it_is_back(
     let repaired = json!({"in_service": [{"plan": "hall-1", "seats": ["G7"]}]});
     instance.send(&change("halls", 3, &repaired)).await.expect_status(200);
     instance.send(&hold(1, &visitor, &["G7"])).await.expect_status(201);
+}
+
+/// Publishes the opening `id` with its showing on `day`, and returns whether staff can hold G7 in it.
+async fn sells_g7(instance: &Instance, id: &str, day: i64, mut body: Value) -> bool {
+    body["showings"][0]["starts_at"] = json!(timestamp_from_now(day * 86_400));
+    instance.send(&publish(id, &body)).await.expect_status(201);
+
+    let hold = put(format!("/v1/openings/{id}/holds/{}", test_id(1))).bearer(OPERATOR_KEY);
+    let response = instance.send(&hold.json(&json!({"showing": "evening", "seats": ["G7"]}))).await;
+    let is_held = response.status == 201;
+    if !is_held {
+        response.expect_problem(409, "seats-taken");
+    }
+    is_held
+}
+
+#[tokio::test]
+async fn later_openings_inherit_a_broken_seat_until_it_is_repaired_in_any_of_them() {
+    let instance = Instance::new().await;
+    instance.send(&schedule(&at_venue("Gangnam"))).await.expect_status(201);
+    let broken = json!({"out_of_service": [{"plan": "hall-1", "seats": ["G7"], "reason": "broken"}]});
+    instance.send(&change("halls", 1, &broken)).await.expect_status(200);
+
+    assert!(!sells_g7(&instance, "week-2", 8, at_venue("Gangnam")).await);
+    assert!(sells_g7(&instance, "jeju", 8, at_venue("Jeju")).await);
+
+    let repaired = json!({"in_service": [{"plan": "hall-1", "seats": ["G7"]}]});
+    let repair = patch("/v1/openings/week-2/halls").bearer(OPERATOR_KEY).idempotency_key(1).json(&repaired);
+    instance.send(&repair).await.expect_status(200);
+    assert!(sells_g7(&instance, "week-3", 15, at_venue("Gangnam")).await);
+}
+
+#[tokio::test]
+async fn nobody_inherits_a_rehearsal_s_broken_seat() {
+    let instance = Instance::new().await;
+    let mut rehearsal = opening(60);
+    rehearsal["rehearsal"] = json!(true);
+    rehearsal["halls"] = json!({"out_of_service": [{"plan": "hall-1", "seats": ["G7"], "reason": "a test"}]});
+
+    assert!(!sells_g7(&instance, "load-test", 2, rehearsal).await);
+    assert!(sells_g7(&instance, "play", 2, opening(60)).await);
 }
 
 #[tokio::test]

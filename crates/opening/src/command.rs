@@ -374,6 +374,8 @@ pub enum Command {
     ServiceSeats { step: u64 },
     /// Timer: takes over the names that other openings have for this one's venues and halls.
     InheritNames { names: Vec<ShownName> },
+    /// Timer: takes the seats out of service that are so in other openings.
+    InheritSeats { facts: Box<HallFacts> },
     /// Timer: the policy's next phase starts.
     StartPhase,
     /// Timer: unblocks seats whose sale time has come.

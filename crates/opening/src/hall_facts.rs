@@ -53,6 +53,7 @@ impl Opening {
         let mut changed = Vec::from_iter(changes.changed.iter().map(|showing| showing.at));
         if let Some(facts) = event.hall_facts() {
             for (hall, repaired) in self.stated.apply(facts, self.inventory.halls()) {
+                self.calendar.report_seats(&hall, self.stated.unusable_in(&hall), &repaired, event.at());
                 for at in self.calendar.showings_in(&hall) {
                     self.inventory.mark_repaired(at, &repaired);
                     changed.push(at);

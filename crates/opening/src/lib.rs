@@ -80,7 +80,7 @@ use venue_waits::{Calls, Offers, VenueQueues};
 
 /// Snapshot version. Increment it when `fold` or the serialised layout changes. Snapshots of other versions are
 /// ignored.
-pub const VERSION: u32 = 13;
+pub const VERSION: u32 = 14;
 
 /// The maximum number of items, such as tickets or seats, that one event lists.
 pub const MAX_MEMBERS: usize = 4_096;
@@ -268,7 +268,9 @@ impl Opening {
                 self.change_showing(now, showing, patch, *only_if_unsold)
             }
             Command::ChangeShowings(batch) => self.change_showings(now, batch),
-            Command::StateHallFacts { facts } => self.state_hall_facts(request, facts),
+            Command::StateHallFacts { facts } | Command::InheritSeats { facts } => {
+                self.state_hall_facts(request, facts)
+            }
             Command::BlockSeats { showing, seats, reason } => self.block_seats(now, showing, seats, reason),
             Command::UnblockSeats { showing, seats } => self.unblock_seats(now, showing, seats),
             Command::ChangePolicy { patch } => self.change_policy(now, patch),

@@ -7,6 +7,7 @@ mod calendar;
 mod claim;
 mod names;
 mod programme;
+mod seat_reports;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -71,7 +72,9 @@ impl Opening {
         }
 
         let names = event.hall_facts().into_iter().flat_map(|facts| &facts.names);
-        HallClaim::new(event.at(), periods, names.map(|stated| stated.name_key()).collect())
+        let is_new = |hall: &&HallKey| self.calendar.showings_in(hall).next().is_none();
+        let new_halls = periods.iter().map(|(hall, _)| hall).filter(is_new).cloned().collect();
+        HallClaim::new(event.at(), periods, new_halls, names.map(|stated| stated.name_key()).collect())
     }
 
     /// This opening's showings in the halls and periods of another's `claim`.

@@ -83,15 +83,31 @@ pub struct ShowingPatch {
 }
 
 impl ShowingPatch {
+    /// Only the sender knows whether a new title is a correction, which keeps the film's details, or another film.
+    fn check_states_film(&self, before: &Showing) -> Result<(), Refusal> {
+        if self.title.as_ref().is_none_or(|title| film_key(title) == film_key(&before.title)) {
+            return Ok(());
+        }
+
+        let details = [
+            ("film_code", &before.film_code, &self.film_code),
+            ("age_rating", &before.age_rating, &self.age_rating),
+            ("distributor", &before.distributor, &self.distributor),
+        ];
+        let omitted = details.into_iter().find(|(_, known, stated)| known.is_some() && stated.is_none());
+        omitted.map_or(Ok(()), |(field, ..)| {
+            Err(Refusal::invalid(
+                field,
+                "required with a new title: send the film's value, or null to remove it",
+            ))
+        })
+    }
+
     /// Applies every field of the patch except `plan` to the showing `before`.
     fn apply(self, before: Showing) -> Showing {
         let starts_at = self.starts_at.unwrap_or(before.starts_at);
         let moved = |end: Timestamp| Timestamp(end.0.saturating_add(starts_at.ms_since(before.starts_at)));
         let price_basis = self.price_basis_after(&before);
-
-        // Another film must not be sold under this one's rating, or be counted for its distributor.
-        let is_same_film = self.title.as_ref().is_none_or(|title| film_key(title) == film_key(&before.title));
-        let of_same_film = |detail: Option<String>| detail.filter(|_| is_same_film);
 
         Showing {
             title: self.title.unwrap_or(before.title),
@@ -106,9 +122,9 @@ impl ShowingPatch {
             prices: self.prices.unwrap_or(before.prices),
             shares_hall: self.shares_hall.unwrap_or(before.shares_hall),
             sale_ended: self.sale_ended.unwrap_or(before.sale_ended),
-            film_code: self.film_code.unwrap_or(of_same_film(before.film_code)),
-            age_rating: self.age_rating.unwrap_or(of_same_film(before.age_rating)),
-            distributor: self.distributor.unwrap_or(of_same_film(before.distributor)),
+            film_code: self.film_code.unwrap_or(before.film_code),
+            age_rating: self.age_rating.unwrap_or(before.age_rating),
+            distributor: self.distributor.unwrap_or(before.distributor),
             price_basis,
             import_mark: self.import_mark.or(before.import_mark),
             ..before
@@ -221,6 +237,7 @@ impl Opening {
         patch: &ShowingPatch,
     ) -> Result<Decision, Refusal> {
         let before = self.inventory.showing(at);
+        patch.check_states_film(before)?;
         let mut after = patch.clone().apply(before.clone());
         after.time_zone = self.zone_after(before, &after, patch)?;
 
@@ -239,7 +256,13 @@ impl Opening {
             self.stated.follow_standard(before, &mut after, self.inventory.halls());
         }
         if after.plan != before.plan {
-            return self.inventory.change_hall(now, at, after, self.is_unsold(at));
+            let is_unsold = self.is_unsold(at);
+            if is_unsold {
+                // A timer blocks these again if the showing stays in their hall.
+                let unusable = self.out_of_service(at).into_iter().map(|(seat, _)| seat).collect();
+                self.inventory.check_keeps_blocks(at, &after.plan, unusable)?;
+            }
+            return self.inventory.change_hall(now, at, after, is_unsold);
         }
         if after == *before {
             return Ok(Decision::Already);

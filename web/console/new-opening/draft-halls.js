@@ -36,7 +36,7 @@ const MAX_EXPANDED_HALLS = 3;
 
 /** A form that marks special seats, because the plan editor's format has no wheelchair spaces or other seat kinds.
  * @param {StepContext} context @param {DraftHall} hall @param {Seat[]} seats */
-function seatKindsForm({ shell, again: rerender }, { plan, outOfService }, seats) {
+function seatKindsForm({ shell, again: rerender }, { plan }, seats) {
   const details = plan?.details;
   const seatsInput = html("input", {
     name: "seats",
@@ -66,7 +66,6 @@ function seatKindsForm({ shell, again: rerender }, { plan, outOfService }, seats
     for (const id of names.flatMap((name) => idByName.get(name) ?? [])) {
       delete details.kinds[id];
       delete details.blocked[id];
-      if (!kind.value) delete outOfService?.[id];
       if (kind.value === "blocked") details.blocked[id] = messages.notForSale;
       else if (kind.value) details.kinds[id] = kind.value;
     }

@@ -29,7 +29,9 @@ function sharedBlockChoice(text) {
 
 /** @param {string} text @param {import("../schedule/stated-halls.js").Block} block */
 function blockChoice(text, block) {
-  const checkbox = html("input", { type: "checkbox", name: "keep-blocked", checked: isKept(block) });
+  // The server keeps a seat out of service until staff put it back.
+  const disabled = block.scope === "lasting" && !block.is_inferred;
+  const checkbox = html("input", { type: "checkbox", name: "keep-blocked", checked: isKept(block), disabled });
   const label = html("label", { class: "tick" }, checkbox, `${text}, ${messages.blockScopes[block.scope]}`);
   return { label, isChosen: () => checkbox.checked };
 }

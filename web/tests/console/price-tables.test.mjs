@@ -333,7 +333,7 @@ test("the next opening keeps a broken seat, but not a group's seats in the last 
 
   await goToScreen(page, "new-opening");
   await page.click("[name=next-opening]");
-  await waitForText(page, "dialog label:has(:checked)", "(broken)");
+  await waitForText(page, "dialog label:has(:checked:disabled)", "(broken)");
   assert.equal(await page.locator("dialog label").count(), 1);
   await confirmDialog(page);
   await page.waitForSelector("[name=next-opening]", { state: "detached" });

@@ -176,7 +176,7 @@ impl<T> Partition<T> {
                         self.linger.add_join(now, self.pipeline.len() > 1);
                     }
                     if let Some(found) = &found {
-                        self.inherit_names(&opening, found, now);
+                        self.inherit_hall_facts(&opening, found, now);
                     }
                     self.service_seats(&opening, now);
                     let last = self.tenure.sent().max(sent + 1);
@@ -202,8 +202,9 @@ impl<T> Partition<T> {
         self.replies.push(n, as_of, Submission::Command(submitted), outcome);
     }
 
-    fn inherit_names(&mut self, opening: &OpeningId, found: &HallFindings, now: Timestamp) {
-        if let Some(command) = self.working_copy(opening).opening.names_to_inherit(found) {
+    fn inherit_hall_facts(&mut self, opening: &OpeningId, found: &HallFindings, now: Timestamp) {
+        let heir = &self.working_copy(opening).opening;
+        for command in [heir.seats_to_inherit(found), heir.names_to_inherit(found)].into_iter().flatten() {
             self.try_timer_command(opening, command, now);
         }
     }

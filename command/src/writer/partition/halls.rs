@@ -117,8 +117,7 @@ impl<T> Partition<T> {
         let mut found = HallFindings::default();
         let mut concerned = Vec::new();
         for (opening, summary) in self.hall_summaries().filter(|(opening, _)| *opening != asker) {
-            found.names.merge(summary.names());
-            found.names_in_use.extend(claim.names().filter(|name| summary.uses(name, claim.at())).cloned());
+            found.add_summary(summary, claim);
             concerned.extend(summary.may_overlap(claim).then(|| opening.clone()));
         }
 

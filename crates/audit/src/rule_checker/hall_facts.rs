@@ -1,4 +1,4 @@
-//! Checks what staff state about halls, and the names that an opening inherits.
+//! Checks what staff state about halls, and the names and seats that an opening inherits.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -68,6 +68,10 @@ impl SaleState {
     pub(super) fn on_hall_facts_stated(&mut self, check: &mut EventCheck<'_>, event: &HallFactsStated) {
         let facts = &event.facts;
         check.require(!facts.is_empty(), "at least one fact");
+        if check.actor_kind == ActorKind::Timer && facts.venues().count() == facts.out_of_service.len() {
+            // Inherited seats come from other openings, so they can only be checked like those that staff state.
+            return self.state_hall_facts(check, facts);
+        }
         if check.actor_kind == ActorKind::Timer {
             self.check_inherited_names(check, facts);
             return self.apply_hall_facts(facts);
@@ -83,7 +87,10 @@ impl SaleState {
 
     /// The names come from other openings, so only their places can be checked.
     fn check_inherited_names(&self, check: &mut EventCheck<'_>, facts: &HallFacts) {
-        check.require(facts.venues().count() == facts.names.len(), "only names, if a timer states them");
+        check.require(
+            facts.venues().count() == facts.names.len(),
+            "only names or only seats out of service, if a timer states them",
+        );
         let keys = Vec::from_iter(facts.names.iter().map(ShownName::id_key));
         check.require(keys.is_sorted_by(|one, next| one < next), "each place once, in order");
 

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use usher_events::event::{Event, SeatsBlocked};
 use usher_events::halls::{HallFacts, HallKey};
 use usher_events::ids::{PlanName, SeatId};
+use usher_events::time::Timestamp;
 use usher_events::venues::showings_in;
 
 use super::ViolationKind;
@@ -201,6 +202,21 @@ impl SaleState {
                 None => self.service.due.remove(&index),
             };
         }
+    }
+
+    /// Whether `plan` blocks or lacks each seat that staff have blocked in the showing, unless it is out of service.
+    pub(super) fn keeps_blocks(&self, showing: u32, plan: &Hall) -> bool {
+        let shown = self.seats.showing(showing);
+        let later = self.returns.due_seats(showing, Timestamp::MAX);
+        let lasting = shown.block_reasons.iter().filter(|(_, reason)| **reason != BlockReason::Repaired);
+        let seats = lasting.map(|(seat, _)| *seat);
+        let by_staff = seats.filter(|seat| !later.contains(seat) && !shown.out_of_service.contains_key(seat));
+
+        let labels = plan.labels();
+        by_staff
+            .filter_map(|seat| shown.hall.label(seat))
+            .filter_map(|label| plan.find(labels.find(&label.seat, &label.text())?))
+            .all(|seat| plan.blocks_for_good(seat))
     }
 
     /// Checks a timer's block that is not a withholding.

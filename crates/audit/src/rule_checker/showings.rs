@@ -253,6 +253,12 @@ impl SaleState {
         if after.shares_hall && !is_unsold {
             self.require_can_share(check, index, &new);
         }
+        if is_unsold && !is_added_again && !check.is_before_0_10 {
+            check.require(
+                self.keeps_blocks(index, &new),
+                "a plan that blocks the seats which staff have blocked",
+            );
+        }
 
         let moved: Vec<_> =
             old.hall.seats.iter().map(|seat| new.find(seat).filter(|_| !event.fresh)).collect();

@@ -223,10 +223,10 @@ impl Oracle {
                 ]
             }
             Event::ShowingsChanged(e) => showings::batch_commands(&e),
-            Event::HallFactsStated(e) => {
-                let inherited = self.inherit_command(&e.facts.names);
-                inherited.into_iter().chain([C::StateHallFacts { facts: Box::new(e.facts) }]).collect()
-            }
+            Event::HallFactsStated(e) => self
+                .inherit_commands(&e.facts)
+                .chain([C::StateHallFacts { facts: Box::new(e.facts) }])
+                .collect(),
             Event::HouseSeatsReleased(e) => {
                 let before =
                     self.showings.get(&e.showing.showing).map(|it| it.released.clone()).unwrap_or_default();

@@ -41,6 +41,10 @@ impl Booking {
 }
 
 impl Bookings {
+    pub(crate) fn has_unfinished_exchange(&self) -> bool {
+        self.by_id.values().any(|booking| booking.unfinished_exchange.is_some())
+    }
+
     pub(crate) fn check_not_exchanged(&self, booking: BookingId) -> Result<(), Refusal> {
         let new = self.require(booking)?.exchanged_for.clone();
         new.map_or(Ok(()), |new| Err(Refusal::BookingExchanged { new }))

@@ -156,6 +156,7 @@ impl Command {
             Self::WithholdSeats { .. } => ("withhold-seats", Digest, Opening),
             Self::ServiceSeats { .. } => ("service-seats", Digest, Opening),
             Self::InheritNames { .. } => ("inherit-names", Digest, Opening),
+            Self::InheritSeats { .. } => ("inherit-seats", Digest, Opening),
             Self::StartPhase => ("start-phase", Digest, Opening),
             Self::OpenSeats => ("open-seats", Digest, Opening),
             Self::GoAway { .. } => ("go-away", Digest, Opening),

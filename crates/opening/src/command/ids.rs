@@ -39,6 +39,10 @@ impl Command {
         if let Self::ServiceSeats { step } = self {
             hasher.update(&step.to_le_bytes());
         }
+        // An opening can get two new halls in one millisecond.
+        if matches!(self, Self::InheritSeats { .. }) {
+            hasher.update(&self.digest(opening).0);
+        }
         derived_id(&Hash(hasher.finalize().into()))
     }
 

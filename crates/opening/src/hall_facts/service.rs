@@ -58,7 +58,7 @@ impl Opening {
         }
     }
 
-    fn out_of_service(&self, at: ShowingIndex) -> Vec<(SeatIndex, &str)> {
+    pub(crate) fn out_of_service(&self, at: ShowingIndex) -> Vec<(SeatIndex, &str)> {
         self.stated.out_of_service(self.calendar.hall_of(at), &self.inventory.showing(at).plan)
     }
 

@@ -71,6 +71,10 @@ impl StatedHalls {
         !self.seats.is_empty()
     }
 
+    pub(super) fn unusable_in(&self, hall: &HallKey) -> &[UnusableSeat] {
+        self.seats.get(hall).map_or(&[], |stated| &stated.out_of_service)
+    }
+
     /// The seats of `plan` that are out of service in `hall`, with the reasons.
     pub(super) fn out_of_service(&self, hall: &HallKey, plan: &PlanName) -> Vec<(SeatIndex, &str)> {
         let Some(stated) = self.seats.get(hall) else { return Vec::new() };

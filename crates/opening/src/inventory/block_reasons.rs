@@ -1,20 +1,20 @@
 //! Why seats are blocked, so that a repair ends only the blocks for that defect.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 
 use serde::{Deserialize, Serialize};
-use usher_events::ids::{SeatId, ShowingId};
+use usher_events::ids::{PlanName, SeatId, ShowingId};
 use usher_events::plan::SeatLabel;
 
 use super::Inventory;
-use crate::ApplyError;
 use crate::indexes::{SeatIndex, ShowingIndex};
+use crate::{ApplyError, Refusal};
 
 /// A seat that is out of service, as the plan in which it was stated describes it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct UnusableSeat {
-    pub(super) seat: SeatId,
-    pub(super) label: String,
+    pub(crate) seat: SeatId,
+    pub(crate) label: String,
     pub(crate) reason: String,
 }
 
@@ -64,6 +64,30 @@ impl Inventory {
                 && hall.first_unpriced(&showing.prices, [*seat]).is_none()
         };
         repaired.map(|(seat, _)| seat).chain(by_plan).filter(can_be_sold).collect()
+    }
+
+    /// Refuses if resetting the showing's seats to `plan` would free one that staff have blocked, other than the `exempt`.
+    pub(crate) fn check_keeps_blocks(
+        &self,
+        at: ShowingIndex,
+        plan: &PlanName,
+        mut exempt: HashSet<SeatIndex>,
+    ) -> Result<(), Refusal> {
+        let (old, new) = self.hall_of(at).zip(self.halls.get(plan)).ok_or(Refusal::UnknownPlan)?;
+        exempt.extend(self.sold_later.in_showing(at));
+
+        let lasting = self.block_reasons_in(at).filter(|(_, reason)| *reason != BlockReason::Repaired);
+        let labels = old.labels(lasting.map(|(seat, _)| seat).filter(|seat| !exempt.contains(seat)));
+        let blocked = Vec::from_iter(labels.iter().map(|label| UnusableSeat::new(label, "")));
+
+        let freed = new.find_all(&blocked).find(|(seat, _)| !new.blocks_for_good(*seat));
+        freed.map_or(Ok(()), |(_, nth)| {
+            let seat = &blocked[nth].seat;
+            let problem = format!(
+                "staff have blocked `{seat}`, which this plan would sell; block it in the plan, or free it first"
+            );
+            Err(Refusal::invalid("plan", problem))
+        })
     }
 
     pub(super) fn block_reasons_in(

@@ -9,8 +9,9 @@ use usher_events::time::Timestamp;
 use usher_events::venues::showings_in;
 
 use super::claim::{ClaimedPeriod, HallClaim};
+use super::seat_reports::SeatReports;
 use crate::indexes::ShowingIndex;
-use crate::inventory::Inventory;
+use crate::inventory::{Inventory, UnusableSeat};
 
 /// Groups the showings by hall, so that names are normalised only once.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -30,6 +31,7 @@ pub struct HallSummary {
     #[serde(with = "crate::as_pairs")]
     used_until: BTreeMap<HallKey, Timestamp>,
     names: ShownNames,
+    pub(super) seats: SeatReports,
 }
 
 impl HallSummary {
@@ -44,7 +46,7 @@ impl HallSummary {
     }
 
     /// Whether the opening has a showing at `place` that has not ended at `now`.
-    pub fn uses(&self, place: &PlaceKey, now: Timestamp) -> bool {
+    pub(super) fn uses(&self, place: &PlaceKey, now: Timestamp) -> bool {
         self.used_until.iter().any(|(hall, until)| *until > now && is_in(hall, place))
     }
 
@@ -124,6 +126,20 @@ impl HallCalendar {
                 *until = end.max(*until);
             }
             self.place(at, key);
+        }
+    }
+
+    /// Records for later openings which seats of `hall` are `unusable`, and which have just been `repaired`.
+    pub(crate) fn report_seats(
+        &mut self,
+        hall: &HallKey,
+        unusable: &[UnusableSeat],
+        repaired: &[UnusableSeat],
+        at: Timestamp,
+    ) {
+        if !self.is_rehearsal {
+            repaired.iter().for_each(|seat| self.summary.seats.set(hall, seat, false, at));
+            unusable.iter().for_each(|seat| self.summary.seats.set(hall, seat, true, at));
         }
     }
 

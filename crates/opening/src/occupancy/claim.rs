@@ -7,7 +7,8 @@ use usher_events::halls::{HallKey, Period, PlaceKey, ShownNames, is_overlap};
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::time::Timestamp;
 
-use super::calendar::is_in;
+use super::calendar::{HallSummary, is_in};
+use super::seat_reports::SeatReports;
 
 /// The hall time that an event would newly take, and the names that it would give.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,6 +16,8 @@ pub struct HallClaim {
     at: Timestamp,
     #[serde(with = "crate::as_pairs")]
     periods: BTreeMap<HallKey, Vec<ClaimedPeriod>>,
+    /// The halls in which the opening has no showing yet.
+    new_halls: BTreeSet<HallKey>,
     names: BTreeSet<PlaceKey>,
 }
 
@@ -29,11 +32,13 @@ impl HallClaim {
     pub(super) fn new(
         at: Timestamp,
         periods: Vec<(HallKey, Vec<ClaimedPeriod>)>,
+        new_halls: BTreeSet<HallKey>,
         names: BTreeSet<PlaceKey>,
     ) -> Option<Self> {
         (!periods.is_empty() || !names.is_empty()).then(|| Self {
             at,
             periods: BTreeMap::from_iter(periods),
+            new_halls,
             names,
         })
     }
@@ -41,11 +46,6 @@ impl HallClaim {
     /// When the event was decided. No claimed period starts earlier.
     pub fn at(&self) -> Timestamp {
         self.at
-    }
-
-    /// The keys that the new names would have as ids.
-    pub fn names(&self) -> impl Iterator<Item = &PlaceKey> {
-        self.names.iter()
     }
 
     /// Whether the answers to this claim also answer `other`.
@@ -58,6 +58,7 @@ impl HallClaim {
             })
         };
         other.names.is_subset(&self.names)
+            && other.new_halls.is_subset(&self.new_halls)
             && other.periods.iter().all(|(hall, wanted)| wanted.iter().all(|it| is_covered(hall, it)))
     }
 
@@ -109,14 +110,24 @@ pub struct HallFindings {
     pub names: ShownNames,
     /// The claimed names that are ids of places where they have showings.
     pub names_in_use: BTreeSet<PlaceKey>,
+    /// What staff last stated about the seats of the halls that are new to the claiming opening.
+    pub seats: SeatReports,
 }
 
 impl HallFindings {
+    /// Adds everything but the showings that the opening with this `summary` has for `claim`.
+    pub fn add_summary(&mut self, summary: &HallSummary, claim: &HallClaim) {
+        self.names.merge(summary.names());
+        self.names_in_use.extend(claim.names.iter().filter(|name| summary.uses(name, claim.at)).cloned());
+        self.seats.merge(&summary.seats, |hall| claim.new_halls.contains(hall));
+    }
+
     /// Adds the findings of further openings.
     pub fn merge(&mut self, other: &Self) {
         self.uses.extend_from_slice(&other.uses);
         self.names.merge(&other.names);
         self.names_in_use.extend(other.names_in_use.iter().cloned());
+        self.seats.merge(&other.seats, |_| true);
     }
 }
 

@@ -349,6 +349,18 @@ fn an_unfinished_exchange_keeps_the_old_booking_as_it_is_but_an_offline_check_in
 }
 
 #[test]
+fn an_opening_is_not_archived_before_its_unfinished_exchange_has_ended() {
+    let mut old = Started::new().old;
+    old.staff(Command::Close);
+    old.now = old.opening.over_at().plus_s(200 * 86_400);
+    old.run_due_timers();
+    assert_eq!(old.opening.archived_from(), None);
+
+    old.execute(end(true));
+    assert!(old.opening.archived_from().is_some());
+}
+
+#[test]
 fn an_undone_exchange_leaves_the_old_booking_valid_and_cannot_be_revived() {
     let mut exchange = Started::new();
     let book = exchange.book();

@@ -96,6 +96,40 @@ fn a_broken_seat_is_found_by_its_label_in_a_plan_with_other_ids() {
 }
 
 #[test]
+fn an_opening_inherits_a_broken_seat_with_its_first_showing_in_that_hall() {
+    let mut earlier = published(week([film("earlier", 0)]));
+    earlier.staff(state(broken("A1")));
+    let mut later = published(week([in_plan("annex", film("annex", 0))]));
+    let add_and_inherit = |later: &mut Scenario, showing| {
+        let event = later.when(add(showing)).then_accepted();
+        let found = earlier.findings_for(later, &event);
+        later.apply_event(event);
+        later.opening.seats_to_inherit(&found).map(|command| later.staff(command))
+    };
+
+    add_and_inherit(&mut later, film("first", 4));
+    assert_eq!(later.blocking("A1"), ["first"]);
+
+    later.staff(repaired("A1"));
+    assert_eq!(add_and_inherit(&mut later, film("second", 8)), None);
+}
+
+#[test]
+fn an_unsold_showing_gets_no_plan_that_would_free_a_seat_which_staff_have_blocked() {
+    let mut sale = published(week([film("school", 0)]));
+    let to_plan =
+        |plan| change("school", ShowingPatch { plan: Some(plan_name(plan)), ..ShowingPatch::default() });
+    sale.staff(block("school", "A1", "a school"));
+
+    sale.when(to_plan("front")).then_invalid("plan");
+    sale.when(to_plan("annex")).then_invalid("plan");
+    sale.when(to_plan("back")).then_accepted();
+
+    sale.staff(Command::UnblockSeats { showing: showing_id("school"), seats: seats(&["A1"]) });
+    sale.when(to_plan("front")).then_accepted();
+}
+
+#[test]
 fn a_repair_frees_the_seat_except_where_it_is_blocked_for_another_reason() {
     let showings = [film("plain", 0), film("school", 2), film("crew", 4), in_plan("back", film("stage", 6))];
     let mut sale = published(week(showings));

@@ -96,13 +96,12 @@ impl Scenario {
     /// What this opening answers to the claim of `event`, which `asker` has decided.
     pub(super) fn findings_for(&self, asker: &Self, event: &Event) -> HallFindings {
         let Some(claim) = asker.opening.hall_claim(event) else { return HallFindings::default() };
-        let summary = self.opening.hall_summary();
         let uses = self.opening.hall_uses(&claim).into_iter();
-        HallFindings {
-            uses: uses.map(|hall_use| (OpeningId::new("other").unwrap(), hall_use)).collect(),
-            names: summary.names().clone(),
-            names_in_use: claim.names().filter(|name| summary.uses(name, claim.at())).cloned().collect(),
-        }
+        let uses = uses.map(|hall_use| (OpeningId::new("other").unwrap(), hall_use)).collect();
+
+        let mut found = HallFindings { uses, ..HallFindings::default() };
+        found.add_summary(self.opening.hall_summary(), &claim);
+        found
     }
 
     /// Decides `command`, and checks it against the opening `other`.

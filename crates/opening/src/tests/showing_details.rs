@@ -34,7 +34,7 @@ fn outcome(sale: &Scenario, command: Command) -> Showing {
 }
 
 #[test]
-fn another_film_does_not_keep_the_code_rating_or_distributor_of_the_one_it_replaces() {
+fn a_new_title_must_state_the_code_rating_and_distributor_that_the_showing_has() {
     let text = |text: &str| Some(text.to_owned());
     let sale = sale_of(Showing {
         title: "Paper Moons".to_owned(),
@@ -43,17 +43,19 @@ fn another_film_does_not_keep_the_code_rating_or_distributor_of_the_one_it_repla
         distributor: text("Lumen"),
         ..film("a", 0)
     });
-    let details = |title: &str, age_rating| {
-        let after = outcome(
-            &sale,
-            change("a", ShowingPatch { title: text(title), age_rating, ..ShowingPatch::default() }),
-        );
+    let titled = |title: &str| ShowingPatch { title: text(title), ..ShowingPatch::default() };
+    let details = |patch| {
+        let after = outcome(&sale, change("a", patch));
         [after.film_code, after.age_rating, after.distributor]
     };
 
-    assert_eq!(details("Winter Train", None), [None, None, None]);
-    assert_eq!(details("Winter Train", Some(text("19"))), [None, text("19"), None]);
-    assert_eq!(details("PAPER MOONS", None), [text("2036"), text("All"), text("Lumen")]);
+    let rated =
+        ShowingPatch { film_code: Some(None), age_rating: Some(text("19")), ..titled("Winter Train") };
+
+    sale.when(change("a", titled("Winter Train"))).then_invalid("film_code");
+    sale.when(change("a", rated.clone())).then_invalid("distributor");
+    assert_eq!(details(ShowingPatch { distributor: Some(None), ..rated }), [None, text("19"), None]);
+    assert_eq!(details(titled("PAPER MOONS")), [text("2036"), text("All"), text("Lumen")]);
 }
 
 #[test]

@@ -88,9 +88,12 @@ impl EarlierOpening {
             let Some((mut plan, mut stated)) = plans.get(&hall.plan).cloned().zip(hall.stated.clone()) else {
                 continue;
             };
-            stated
-                .blocks
-                .retain(|it| self.blocked_seats == BlockChoice::Keep && it.scope != BlockScope::Released);
+            stated.blocks.retain(|it| match it.scope {
+                BlockScope::Released => false,
+                // The server keeps these out of service in any case.
+                BlockScope::Lasting if !it.is_inferred => true,
+                BlockScope::Lasting | BlockScope::Layout => self.blocked_seats == BlockChoice::Keep,
+            });
 
             set_prices(&mut plan, standard.complete_standard());
             // The times at which seats went on sale belong to the earlier sale.

@@ -184,7 +184,7 @@ pub(super) fn patch_body(line: &ScheduleLine) -> Map<String, Value> {
     };
     // An omitted end would move with the start.
     let end = (line.fields.contains(&"starts_at") && !line.fields.contains(&"ends_at")).then_some(&"ends_at");
-    // The writer removes the details that do not come with a new title.
+    // The writer refuses a new title without the details.
     let film = ["film_code", "age_rating", "distributor"]
         .iter()
         .filter(|it| line.fields.contains(&"title") && !line.fields.contains(it));

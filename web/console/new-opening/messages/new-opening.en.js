@@ -158,7 +158,8 @@ export const en = {
   /** @param {string} title @param {string} id */
   nextOpeningHint: (title, id) => `Makes a draft with the halls, rules and standard prices of “${title}” (${id}).`,
   blockedSeatsTitle: "Which seats stay blocked?",
-  blockedSeatsHint: "Ticked seats are blocked in every showing of the next opening. The others go on sale.",
+  blockedSeatsHint:
+    "Ticked seats are blocked in every showing of the next opening. The others go on sale. A seat that is out of service stays blocked until you put it on sale in all future showings.",
   /** @param {string} seats */
   sharedBlock: (seats) =>
     `${seats}. This hall is shared, so these seats may be blocked only because another showing sells them. In the next opening, they`,

@@ -135,7 +135,8 @@ export const ko = {
   nextOpening: "다음 티켓 오픈 만들기",
   nextOpeningHint: (title, id) => `“${title}”(${id})의 상영관, 규칙, 일반 가격으로 초안을 만듭니다.`,
   blockedSeatsTitle: "어느 좌석을 계속 판매하지 않을까요?",
-  blockedSeatsHint: "선택한 좌석은 다음 티켓 오픈의 모든 회차에서 판매하지 않습니다. 나머지는 판매합니다.",
+  blockedSeatsHint:
+    "선택한 좌석은 다음 티켓 오픈의 모든 회차에서 판매하지 않습니다. 나머지는 판매합니다. 사용 중지된 좌석은 남은 모든 회차에서 판매를 재개할 때까지 판매하지 않습니다.",
   sharedBlock: (seats) =>
     `${seats}. 공유하는 상영관이므로 다른 회차가 판매하기 때문에 막아 둔 좌석일 수 있습니다. 다음 티켓 오픈에서는`,
   sharedBlockChoices: { sell: "판매합니다", keep: "모든 회차에서 판매하지 않습니다" },

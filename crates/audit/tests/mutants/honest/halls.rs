@@ -56,7 +56,7 @@ impl HistoryGenerator {
         match rng.random_range(0..16) {
             0..4 => {
                 let film = rng.random_range(0..9);
-                let detail = |text: &str| (film % 2 == 0).then(|| Some(text.to_owned()));
+                let detail = |text: &str| Some((film % 2 == 0).then(|| text.to_owned()));
                 ShowingPatch {
                     title: Some(format!("Film {film}")),
                     film_code: detail("7"),

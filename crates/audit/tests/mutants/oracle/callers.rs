@@ -37,7 +37,9 @@ pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
             timer
         }
         ExtendForPayment { .. } | CallOff { .. } | WithholdSeats { .. } | StartPhase | OpenSeats => timer,
-        Requeue | EndAbandoned { .. } | ServiceSeats { .. } | InheritNames { .. } => timer,
+        Requeue | EndAbandoned { .. } | ServiceSeats { .. } | InheritNames { .. } | InheritSeats { .. } => {
+            timer
+        }
         GoAway { .. } | Return { .. } | DrainOnTime | CloseOnTime | CountRefusals { .. } => timer,
         CallVisitors | WithdrawCalls | ReportCalls => timer,
         StartExchange { new_opening, .. } => staff && *new_opening != opening_id(),

@@ -1,7 +1,7 @@
-//! Derives the commands behind the events that change showings or inherit names.
+//! Derives the commands behind the events that change showings or inherit facts.
 
 use usher_events::event::{NewSeats, ShowingsChanged};
-use usher_events::halls::ShownName;
+use usher_events::halls::{HallFacts, ShownName};
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 use usher_opening::{Command, HallFindings, ShowingBatch, ShowingChange, ShowingPatch};
@@ -66,6 +66,14 @@ pub(super) fn batch_commands(event: &ShowingsChanged) -> Vec<Command> {
 }
 
 impl Oracle {
+    /// The writer's commands if other openings have just stated `facts`.
+    pub(super) fn inherit_commands(&self, facts: &HallFacts) -> impl Iterator<Item = Command> + use<> {
+        let seats = HallFacts { out_of_service: facts.out_of_service.clone(), ..HallFacts::default() };
+        self.inherit_command(&facts.names)
+            .into_iter()
+            .chain([Command::InheritSeats { facts: Box::new(seats) }])
+    }
+
     /// The writer's command if other openings have just stated `names`.
     pub(crate) fn inherit_command(&self, names: &[ShownName]) -> Option<Command> {
         let mut found = HallFindings::default();

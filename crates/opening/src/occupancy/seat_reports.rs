@@ -1,0 +1,102 @@
+//! A seat stays out of service in later openings, until staff put it back in any opening.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use usher_events::halls::{HallFacts, HallKey, SeatsOutOfService};
+use usher_events::ids::SeatId;
+use usher_events::time::Timestamp;
+
+use super::claim::HallFindings;
+use crate::inventory::UnusableSeat;
+use crate::{Command, MAX_MEMBERS, Opening};
+
+/// What staff last stated about a seat. Of two reports, the greater one holds.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+struct Report {
+    at: Timestamp,
+    is_out_of_service: bool,
+    reason: String,
+}
+
+/// The last report about each seat that has been out of service, by its hall, id and label.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SeatReports(#[serde(with = "crate::as_pairs")] BTreeMap<(HallKey, SeatId, String), Report>);
+
+impl SeatReports {
+    /// Records the seat's state. A state that is known already keeps its time.
+    pub(super) fn set(
+        &mut self,
+        hall: &HallKey,
+        seat: &UnusableSeat,
+        is_out_of_service: bool,
+        at: Timestamp,
+    ) {
+        let key = (hall.clone(), seat.seat.clone(), seat.label.clone());
+        if self.0.get(&key).is_none_or(|known| known.is_out_of_service != is_out_of_service) {
+            self.0.insert(key, Report { at, is_out_of_service, reason: seat.reason.clone() });
+        }
+    }
+
+    /// Takes the later reports that `other` has about the halls for which `is_wanted` holds.
+    pub(super) fn merge(&mut self, other: &Self, is_wanted: impl Fn(&HallKey) -> bool) {
+        for (key, report) in other.0.iter().filter(|((hall, ..), _)| is_wanted(hall)) {
+            if self.0.get(key).is_none_or(|known| known < report) {
+                self.0.insert(key.clone(), report.clone());
+            }
+        }
+    }
+}
+
+impl Opening {
+    /// The command that takes the seats out of service that others have `found` in the halls which are new to this opening.
+    pub fn seats_to_inherit(&self, found: &HallFindings) -> Option<Command> {
+        let mut halls = BTreeMap::<_, Vec<_>>::new();
+        for ((hall, seat, label), report) in &found.seats.0 {
+            halls.entry(hall).or_default().push((report, seat, label));
+        }
+        for ((hall, seat, label), report) in &self.hall_summary().seats.0 {
+            halls.entry(hall).and_modify(|reports| reports.push((report, seat, label)));
+        }
+
+        let facts = halls.into_iter().flat_map(|(hall, reports)| self.still_out_of_service(hall, reports));
+        let facts = HallFacts { out_of_service: facts.collect(), ..HallFacts::default() };
+        (!facts.is_empty()).then(|| Command::InheritSeats { facts: Box::new(facts) })
+    }
+
+    /// The plans of different openings may give one seat different ids, so reports are compared within this one's plans.
+    fn still_out_of_service(
+        &self,
+        hall: &HallKey,
+        mut reports: Vec<(&Report, &SeatId, &String)>,
+    ) -> Vec<SeatsOutOfService> {
+        reports.sort_unstable();
+        let reported = Vec::from_iter(reports.iter().map(|&(report, seat, label)| UnusableSeat {
+            seat: seat.clone(),
+            label: label.clone(),
+            reason: report.reason.clone(),
+        }));
+
+        let mut facts = Vec::new();
+        let showings = self.calendar.showings_in(hall).map(|at| self.inventory.showing(at));
+        for (plan, venue) in BTreeMap::from_iter(showings.map(|it| (&it.plan, &it.venue))) {
+            let Some(layout) = self.inventory.halls().get(plan) else { continue };
+            let mut latest = BTreeMap::new();
+            latest.extend(layout.find_all(&reported).map(|(seat, nth)| (seat, reports[nth].0)));
+
+            let mut by_reason = BTreeMap::<_, Vec<_>>::new();
+            for (seat, report) in latest.into_iter().filter(|(_, report)| report.is_out_of_service) {
+                by_reason.entry(&report.reason).or_default().push(seat);
+            }
+            for (reason, seats) in by_reason {
+                facts.extend(seats.chunks(MAX_MEMBERS).map(|seats| SeatsOutOfService {
+                    plan: plan.clone(),
+                    venue: venue.clone(),
+                    seats: layout.seat_ids(seats),
+                    reason: reason.clone(),
+                }));
+            }
+        }
+        facts
+    }
+}
