@@ -21,8 +21,6 @@ use usher_runtime::{RoleError, connect, other_error};
 use super::topic::LogRisks;
 
 const CHECK_INTERVAL: Duration = Duration::from_secs(2);
-/// How long `command` waits for Postgres at startup. After that, it accepts commands without having checked for lost
-/// records.
 const POSTGRES_TIMEOUT: Duration = Duration::from_secs(10);
 const READINESS_COMPONENT: &str = "records";
 /// The name under which `/health/ready` reports that a writer found records missing from the log. Only a restart clears it.
@@ -87,11 +85,16 @@ impl LossMonitor {
         }
     }
 
-    /// Runs the first check, and then keeps checking in the background. The first check is retried until Kafka
-    /// responds, but is skipped if Postgres is unavailable.
+    /// Waits for the first check, and then keeps checking in the background. It cannot be skipped while Postgres is
+    /// down, because the power cut that makes Kafka lose records also restarts Postgres and this instance.
     pub(super) async fn start(mut self, stop: CancellationToken) {
-        while let Err(error) = self.check().await {
-            debug!(%error, "cannot compare the log with the booking view; retrying");
+        loop {
+            if let Err(error) = self.check().await {
+                debug!(%error, "cannot compare the log with the booking view; retrying");
+            }
+            if self.damaged.is_some() {
+                break;
+            }
             tokio::time::sleep(CHECK_INTERVAL).await;
         }
         tokio::spawn(stop.run_until_cancelled_owned(async move {
@@ -137,8 +140,11 @@ impl LossMonitor {
             Err(error) if !was_failing => {
                 warn!(%error, "cannot check whether Kafka has lost records; retrying");
                 if is_unchecked {
-                    let why = format!("cannot check whether Kafka has lost records: {error}");
-                    self.readiness.set_degraded(READINESS_COMPONENT, why);
+                    let why = format!(
+                        "cannot check whether Kafka has lost records, so this instance waits for Postgres \
+                         (docs/operate/troubleshooting.md, \"Postgres is down\"): {error}"
+                    );
+                    self.readiness.set(READINESS_COMPONENT, Err(why));
                 }
             }
             Ok(_) if was_failing && is_unchecked => self.readiness.set(READINESS_COMPONENT, Ok(())),

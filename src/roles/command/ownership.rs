@@ -19,6 +19,7 @@ use usher_command::writer::WriterThreads;
 use usher_command::writer::{set_group_contact, warn_of_clock_jump};
 use usher_http::problem::ProblemType;
 use usher_http::server::{ApiGate, Readiness};
+use usher_keys::{KeyStore, POLL_INTERVAL};
 use usher_log::Log;
 use usher_log::kafka::{KafkaConfig, KafkaLog, Membership, OwnerGroup, TopicInfo};
 use usher_outbound::database::Database;
@@ -203,8 +204,8 @@ impl OwnershipTask {
         self.readiness.set("writer", Err(why));
     }
 
-    /// Starts monitoring the topic's settings and checking for lost records. The first check for lost records has run
-    /// when this returns, unless Postgres is unavailable.
+    /// Starts monitoring the topic's settings and checking for lost records. With a database, this returns only after
+    /// the first check, so the running instances keep the partitions while Postgres is down.
     async fn watch_risks(&self, facts: &TopicInfo, stop: &CancellationToken) -> watch::Receiver<LogRisks> {
         let Self { kafka, log, readiness, .. } = self;
         let (risks, receiver) = watch::channel(LogRisks::default());
@@ -215,8 +216,25 @@ impl OwnershipTask {
             let monitor =
                 LossMonitor::new(topic, Arc::clone(log) as _, kafka.partitions, risks, readiness.clone());
             monitor.start(stop.clone()).await;
+            self.load_sales_pause(&KeyStore::Database(database.clone())).await;
         }
         receiver
+    }
+
+    /// Tells the writers of a pause that is not in the log yet. If Postgres has only just returned, they could otherwise
+    /// sell before the key register's next poll.
+    async fn load_sales_pause(&self, store: &KeyStore) {
+        let register = loop {
+            match store.read().await {
+                Ok(register) => break register.unwrap_or_default(),
+                Err(error) => {
+                    self.readiness
+                        .set("writer", Err(format!("cannot check whether sales are paused: {error}")));
+                }
+            }
+            tokio::time::sleep(POLL_INTERVAL).await;
+        };
+        self.writers.writers().note_sales_pauses(&Vec::from_iter(register.changes()));
     }
 
     /// Waits until this instance could take any partition over without a pause. The log grows during a long replay,

@@ -79,6 +79,8 @@ async fn roles_report_each_server_outage_and_recover_after_it() {
     let mut new_command = Process::start(&["command"], &deployment.environment);
     let unchecked = wait_for_component_error(&new_command, "records").await;
     assert!(unchecked.starts_with("cannot check whether Kafka has lost records"), "{unchecked}");
+    assert_eq!(new_command.readiness().await.unwrap()["ready"], false);
+    assert_eq!(Visitor::new().join(&client).await.status, 201, "the running instance must keep selling");
     stack.call(&["service", "start", "postgres"]);
     wait_for_component_health(&new_command, "records", true).await;
     new_command.stop().await;
@@ -168,10 +170,11 @@ async fn queue_view_is_projected_while_the_webhook_database_is_down() {
     let mut deployment = Deployment::on_servers(&stack.addresses()).await;
     deployment.environment.push(shop.receiver_setting());
     succeeds(&["migrate"], &deployment.environment).await;
-    stack.call(&["service", "stop", "postgres"]);
     let start = |role: &str| Process::start(&[role], &deployment.environment);
-    let (command, projector) = (start("command"), start("projector"));
+    let command = start("command");
     command.ready().await;
+    stack.call(&["service", "stop", "postgres"]);
+    let projector = start("projector");
     let client = redis::client(deployment.setting("USHER_REDIS__URL")).unwrap();
     let views = RedisQueues::new(client, deployment.setting("USHER_REDIS__PREFIX")).unwrap();
     // Every partition starts with its owner's takeover record, so its position must advance.

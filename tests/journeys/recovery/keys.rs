@@ -7,6 +7,7 @@ use usher_testing::{OPERATOR_KEY, Process, Visitor, free_port, send_validated, u
 use uuid::Uuid;
 
 use super::site::{OperatorShell, RunningUsher, shell_blocks};
+use crate::failures::outages::wait_for_component_health;
 use crate::releases::released::{CLAIM_OF_ANN, claim_issuer_setting, record_scenario};
 use crate::support::machine;
 use crate::support::servers::Deployment;
@@ -40,7 +41,13 @@ async fn key_revocation_survives_an_unreachable_or_replaced_database() {
     let unreachable = format!("env USHER_POSTGRES__URL=postgres://127.0.0.1:{}/usher", free_port());
     for (role, expected) in [("command", [401, 200]), ("query", [503, 503])] {
         let mut instance = site.spawn(&format!("{unreachable} usher {role}"));
-        instance.ready().await;
+        if role == "command" {
+            // It is not ready without Postgres, but reads the log and answers staff.
+            instance.logged("cannot check whether Kafka has lost records").await;
+            wait_for_component_health(&instance, "keys", true).await;
+        } else {
+            instance.ready().await;
+        }
         assert_eq!(
             [
                 http_status_with_key(&instance, OPERATOR_KEY).await,

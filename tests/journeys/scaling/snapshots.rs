@@ -6,6 +6,7 @@ use serde_json::json;
 use tempfile::TempDir;
 use usher_testing::{ApiClient, LONG_LOBBY_S, Process, Visitor, until};
 
+use crate::failures::outages::wait_for_component_error;
 use crate::support::machine;
 use crate::support::roles::PARTITIONS;
 use crate::support::servers::Deployment;
@@ -102,7 +103,7 @@ async fn while_postgres_hangs_an_instance_stays_responsive_and_then_replays_the_
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn without_postgres_an_instance_replays_the_log_and_building_snapshots_fails() {
+async fn without_postgres_an_instance_waits_to_sell_and_building_snapshots_fails() {
     let _permit = machine::light_permit().await;
     let mut deployment = Deployment::new().await;
     let visitors = sale_with_snapshots(&deployment).await;
@@ -111,8 +112,17 @@ async fn without_postgres_an_instance_replays_the_log_and_building_snapshots_fai
 
     let [(mut builder, _disk), (command, _other_disk)] =
         ["snapshot", "command"].map(|it| start_on_empty_disk(&deployment, it));
-    assert_has_joined_visitors(&command, &visitors).await;
     command.logged("ignoring the shared snapshots").await;
     assert_eq!(builder.exited().await, Some(1));
     assert!(builder.output().contains("check `postgres.url`"));
+
+    wait_for_component_error(&command, "records").await;
+    let path = format!("/tickets/{}", Visitor::new().ticket);
+    let refused =
+        api_client(&command).once(&command.url(), Method::PUT, &path, "", Some(json!({}))).await.unwrap();
+    assert_eq!(refused.status, 503, "nothing may be accepted before the check for lost records");
+
+    postgres.stall_on(None);
+    postgres.close_stalled();
+    assert_has_joined_visitors(&command, &visitors).await;
 }
