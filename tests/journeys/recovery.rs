@@ -13,6 +13,7 @@ mod rebuild;
 mod refusals;
 pub(crate) mod restored_views;
 mod resuming;
+mod saved_positions;
 pub(crate) mod second_region;
 mod site;
 
@@ -196,6 +197,8 @@ async fn server_starts_from_a_standby_copy_and_from_a_salvaged_torn_log() {
     following.stop().await;
     site.run("rm -r data; mv standby data");
     let usher = site.start_serve().await;
+    usher.command_process().logged("sales are paused").await;
+    site.expect_sales_pause();
     site.verify_earlier_sales_and_sell(&usher).await;
     usher.stop().await;
 

@@ -102,6 +102,54 @@ async fn a_restore_pauses_all_openings_across_restarts_until_an_operator_resumes
     assert!(site.run("usher log copy --from later.usher --to again").contains("sales are paused"));
 }
 
+#[tokio::test]
+async fn a_standby_stays_paused_when_its_source_resumes_unless_the_move_is_planned() {
+    let _permit = machine::light_permit().await;
+    let mut site = OperatorShell::with_operator_key();
+    site.start_serve().await.stop().await;
+    site.run(
+        "usher log copy --from data --to full.usher; rm -r data; usher log copy --from full.usher --to data",
+    );
+    let follow = async |site: &OperatorShell, options: &str| {
+        let follower = site.spawn(&format!("usher log copy --follow {options}"));
+        follower.logged("up to date").await;
+        follower
+    };
+
+    // The first standby learns of the source's pause only from its keys, and the second only from its log.
+    let early = follow(&site, "--from data --to early").await;
+    site.start_serve().await.stop().await;
+    let usher = site.start_serve().await;
+    let bare = follow(&site, "--from data/log.usher --to bare").await;
+    let planned = follow(&site, "--from data --to planned --no-pause").await;
+    assert_eq!(resume_sales(&usher.command_process().url(), OPERATOR_KEY).await, 200);
+    usher.stop().await;
+    for mut follower in [early, bare, planned] {
+        follower.stop().await;
+    }
+
+    for (place, is_paused) in [("early", true), ("bare", true), ("planned", false), ("data", false)] {
+        let printed = site.run(&format!("usher log copy --from {place} --to copy-of-{place}"));
+        assert_eq!(printed.contains("sales are paused"), is_paused, "{place}: {printed}");
+    }
+}
+
+#[tokio::test]
+async fn a_standby_topic_is_refused_if_its_pause_would_stop_the_sources_sales() {
+    let _permit = machine::light_permit().await;
+    let deployment = Deployment::new().await.with_one_partition();
+    let mut site = OperatorShell::for_deployment(&deployment);
+    site.run(
+        r#"export USHER_LOG__PARTITIONS=1; usher migrate
+        printf 'log.partitions = 1\nkafka.brokers = "%s"\nkafka.topic = "%s-standby"\npostgres.url = "%s"\n' \
+          "$USHER_KAFKA__BROKERS" "$USHER_KAFKA__TOPIC" "$USHER_POSTGRES__URL" > standby.toml"#,
+    );
+    site.assert_refuses(
+        "timeout 60 usher log copy --from kafka --to kafka:standby.toml --follow",
+        "which the source uses too",
+    );
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_command_instance_obeys_the_pause_and_one_request_resumes_them_all() {
     let _permit = machine::heavy_permit().await;

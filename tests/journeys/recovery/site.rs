@@ -168,6 +168,11 @@ impl OperatorShell {
         RunningUsher { processes, log_location: "kafka".to_owned() }
     }
 
+    /// Makes the next sale resume sales first, for a pause that no finished command has announced.
+    pub(super) fn expect_sales_pause(&mut self) {
+        self.must_resume = true;
+    }
+
     /// Checks the QR codes, receipts and keys of all earlier sales, then runs the smoke test. Resumes sales first if a
     /// restore has asked for that.
     pub(super) async fn verify_earlier_sales_and_sell(&mut self, running: &RunningUsher) {

@@ -77,7 +77,8 @@ pub struct CopyOptions {
     /// Restore only lost keys and a lost webhook outbox, to a deployment that still has its log.
     #[arg(long, conflicts_with_all = ["since", "follow"])]
     state_only: bool,
-    /// Do not pause sales after a restore. Use it only if the source has every record, as in a planned move.
+    /// Do not pause sales after a restore, or in a standby. Use it only if the copy will have every record, as in a
+    /// planned move.
     #[arg(long)]
     no_pause: bool,
 }
@@ -124,7 +125,7 @@ async fn copy(
 
     if options.follow && session.plan.unread.is_empty() {
         info!("the copy is up to date; following new records");
-        let followed = session.follow(stop).await;
+        let followed = session.follow(options, stop).await;
         followed.inspect_err(|error| session.undo_failed_write(error))?;
         summary::print_copy_position(&session.copier, &session.plan);
     }
@@ -260,7 +261,7 @@ impl CopySession {
         }
     }
 
-    async fn follow(&mut self, stop: &CancellationToken) -> Result<(), Error> {
+    async fn follow(&mut self, options: &CopyOptions, stop: &CancellationToken) -> Result<(), Error> {
         // Start at the last copied records, so that the reader notices if the source no longer has them.
         let ends = self.plan.source_end_offsets.iter();
         let mut reading =
@@ -292,6 +293,7 @@ impl CopySession {
             self.plan.restores_outbox |=
                 self.plan.state.webhooks.is_none() && !from.shares_database(&self.plan.to);
             state.merge(&self.plan.state)?;
+            restore::keep_paused(&self.plan, options, &mut state.register);
 
             let records = self.copier.summary().records;
             let is_due = is_last || records - records_at_trailer >= MAX_RECORDS_BETWEEN_TRAILERS;

@@ -72,9 +72,13 @@ pub enum Error {
     #[error("the source has keys or webhooks, which would be lost: set postgres.url for the destination")]
     NeedsDatabase,
     #[error(
-        "a restore pauses sales, and records that in the database: set postgres.url, or add --no-pause if the backup has every record"
+        "a restore or a standby pauses sales, and records that in the database: set postgres.url, or add --no-pause if the copy will have every record"
     )]
     PauseNeedsDatabase,
+    #[error(
+        "a standby pauses sales in its database, which the source uses too: give it another postgres.url, follow into a file, or add --no-pause for a planned move"
+    )]
+    PauseReachesSource,
     #[error(
         "the destination or the --since backup has a different {0}. If the source has lost its key, restore it from a backup with --state-only; otherwise make a full copy to a new file, directory or database"
     )]

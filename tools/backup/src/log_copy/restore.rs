@@ -1,6 +1,7 @@
-//! Pauses sales when a copy restores a deployment, and tells the operator what to check before resuming them.
+//! Pauses sales in a restored deployment or a standby, and tells the operator what to check before resuming them.
 
 use usher_config::Config;
+use usher_keys::KeyRegister;
 use usher_runtime::key_rings;
 use usher_text::terminal;
 
@@ -9,16 +10,23 @@ use super::{CopyOptions, Error};
 use crate::inventory::OPERATOR_HASH_FILE;
 use crate::logs::Location;
 
-/// Whether the destination is a deployment that may lack records which were acknowledged. A copy of a live log is
-/// repeated until it is complete, but nothing shows what happened after a backup or a tear.
+/// The name under which the key register records the pause.
+const PAUSED_BY: &str = "log copy";
+
+/// Whether the destination is a deployment that may lack records which were acknowledged. A move repeats its copy until
+/// it is complete, but nothing shows what happened after a backup, a tear or a standby's last copy.
 fn needs_pause(CopyPlan { from, to, .. }: &CopyPlan, options: &CopyOptions) -> bool {
-    let may_lack_records = matches!(from.location, Location::File(_)) || from.file.damage.is_some();
+    let may_lack_records =
+        options.follow || matches!(from.location, Location::File(_)) || from.file.damage.is_some();
     may_lack_records && !matches!(to.location, Location::File(_)) && !options.state_only && !options.no_pause
 }
 
 pub(super) fn check_can_pause(plan: &CopyPlan, options: &CopyOptions) -> Result<(), Error> {
     if needs_pause(plan, options) && plan.to.state_store().is_none() {
         return Err(Error::PauseNeedsDatabase);
+    }
+    if needs_pause(plan, options) && plan.from.shares_database(&plan.to) {
+        return Err(Error::PauseReachesSource);
     }
     Ok(())
 }
@@ -27,10 +35,27 @@ pub(super) fn check_can_pause(plan: &CopyPlan, options: &CopyOptions) -> Result<
 pub(super) async fn pause_sales(plan: &mut CopyPlan, options: &CopyOptions) -> Result<(), Error> {
     let Some(home) = plan.to.state_store().filter(|_| needs_pause(plan, options)) else { return Ok(()) };
 
+    if options.follow {
+        // The end of a pause that is in the source's log will be copied too, so the standby needs the next one.
+        let mut logged: KeyRegister =
+            plan.expected.key_changes.iter().map(|(_, change)| change.clone()).collect();
+        logged.resume_sales(PAUSED_BY);
+        if let Some(next_pause) = logged.sales_pause().action_to_begin() {
+            plan.state.register.record(next_pause, PAUSED_BY);
+        }
+    }
+
     // Store the whole register, because the roles take any stored one for complete.
-    plan.state.register.pause_sales("log copy");
+    plan.state.register.pause_sales(PAUSED_BY);
     let stored = home.key_store().merge(&plan.state.register).await;
     stored.map_err(|cause| Error::State { location: "the keys".to_owned(), cause: cause.into() })
+}
+
+/// Pauses a standby again if `register` shows that the source has ended a pause with the same number.
+pub(super) fn keep_paused(plan: &CopyPlan, options: &CopyOptions, register: &mut KeyRegister) {
+    if needs_pause(plan, options) {
+        register.pause_sales(PAUSED_BY);
+    }
 }
 
 /// Lists the API keys that work at the destination, if its sales are paused, whether by this copy or an earlier one.
@@ -41,6 +66,11 @@ pub(super) fn print_next_steps(
 ) {
     if to.state_store().is_none() || options.state_only || !state.register.sales_pause().is_active() {
         return;
+    }
+    if options.follow {
+        return terminal::show(
+            "usher will start on this copy with sales paused (docs/operate/moving.md, \"Continuous copies\")\n",
+        );
     }
 
     let revoked = state.register.revoked();
