@@ -34,7 +34,7 @@ x-usher: &usher
     # The public events (docs/integrate/events.md).
     USHER_KAFKA__EVENTS_TOPIC: usher-events
     USHER_REDIS__URL: redis://redis:6379/0
-    USHER_POSTGRES__URL: postgres://usher:usher@postgres:5432/usher
+    USHER_POSTGRES__URL: postgres://usher:usher@postgres:5432/usher?sslmode=disable
     USHER_AUTH__OPERATOR_KEY: an-operator-key-for-trying-it-out
     USHER_AUTH__MERCHANT_KEY: a-merchant-key-for-trying-it-all-out
     USHER_DRAW__KEYS: '[{id = "compose", secret = "a-key-of-draws-for-trying-it-out"}]'

@@ -3,6 +3,7 @@
 mod brokers;
 mod tokens;
 
+use std::net::IpAddr;
 use std::sync::Arc;
 
 use secrecy::{ExposeSecret, SecretString};
@@ -100,8 +101,55 @@ pub fn postgres(config: &Config) -> Result<Database, RoleError> {
         }
         let username = postgres.username.expose_secret();
         let password = postgres.password.expose_secret();
-        database::connect_options(postgres.url.expose_secret(), username, password)
-            .map_err(|error| RoleError::Setting(format!("postgres.url: {error}")))
+        let url = postgres.url.expose_secret();
+        let options = database::connect_options(url, username, password)
+            .map_err(|error| RoleError::Setting(format!("postgres.url: {error}")))?;
+
+        // Without a mode, the connection works even if the server requires TLS, so nobody notices that it is unverified.
+        if options.get_socket().is_none() && !is_local_host(options.get_host()) && !has_ssl_mode(url) {
+            return Err(RoleError::Setting(
+                "postgres.url: a server on another machine needs `sslmode`: add `?sslmode=verify-full`, or \
+                 `?sslmode=prefer` to trust the network without verifying the server"
+                    .to_owned(),
+            ));
+        }
+        Ok(options)
     })?;
     Ok(checkpoints::database(server, config.postgres.max_connections))
+}
+
+/// Whether a Postgres host is a loopback address, or the directory of a Unix socket.
+fn is_local_host(host: &str) -> bool {
+    let address = host.trim_matches(['[', ']']).parse::<IpAddr>();
+    host.starts_with('/')
+        || host.eq_ignore_ascii_case("localhost")
+        || address.is_ok_and(|it| it.is_loopback())
+}
+
+fn has_ssl_mode(url: &str) -> bool {
+    let (_, parameters) = url.split_once('?').unwrap_or_default();
+    parameters.split('&').any(|it| it.starts_with("sslmode=") || it.starts_with("ssl-mode="))
+        || std::env::var_os("PGSSLMODE").is_some_and(|mode| !mode.is_empty())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_postgres_server_on_this_machine_needs_no_ssl_mode() {
+        for host in ["localhost", "127.0.0.1", "[::1]", "::1", "/var/run/postgresql"] {
+            assert!(is_local_host(host), "{host}");
+        }
+        for host in ["postgres", "192.0.2.1", "localhost.example"] {
+            assert!(!is_local_host(host), "{host}");
+        }
+    }
+
+    #[test]
+    fn a_root_certificate_does_not_count_as_an_ssl_mode() {
+        assert!(has_ssl_mode("postgres://db/usher?sslmode=disable"));
+        assert!(has_ssl_mode("postgres://db/usher?sslrootcert=ca.pem&sslmode=verify-full"));
+        assert!(!has_ssl_mode("postgres://db/usher?sslrootcert=ca.pem"));
+    }
 }
