@@ -15,6 +15,8 @@ use crate::ConfigError;
 const MAX_SETTINGS_BYTES: usize = 1024 * 1024;
 /// Each table or list costs the parser up to 3 KB. A file of the largest size that is full of API keys has 40,000.
 const MAX_TABLES_AND_LISTS: usize = 50_000;
+/// Each value costs the parser about 400 bytes. A file of the largest size that is full of API keys counts 90,000.
+const MAX_VALUES: usize = 120_000;
 
 /// A settings file's text, and its path for error messages.
 pub(super) struct SettingsFile {
@@ -27,18 +29,24 @@ impl SettingsFile {
         let file_error = |cause: &dyn Display| ConfigError::File(format!("{}: {cause}", path.display()));
         let bytes = read_bounded(path, MAX_SETTINGS_BYTES).map_err(|cause| file_error(&cause))?;
         let text = text_file::decode(&bytes).map_err(|cause| file_error(&cause))?;
-        if text.lines().map(count_tables_and_lists).sum::<usize>() > MAX_TABLES_AND_LISTS {
-            return Err(file_error(&format_args!(
-                "more than {MAX_TABLES_AND_LISTS} tables and lists: check that this is the settings file, and \
-                 remove the entries that are not needed"
-            )));
+
+        // Estimate both numbers from the punctuation, because parsing is what takes the memory.
+        for (what, marks, limit) in
+            [("tables and lists", "[{.", MAX_TABLES_AND_LISTS), ("values", ",=", MAX_VALUES)]
+        {
+            if text.lines().map(|line| count_marks(line, marks)).sum::<usize>() > limit {
+                return Err(file_error(&format_args!(
+                    "more than {limit} {what}: check that this is the settings file, and remove the entries that \
+                     are not needed"
+                )));
+            }
         }
         Ok(Self { path: path.to_owned(), text })
     }
 }
 
-/// Estimates without parsing: counts the opening brackets and the dots outside of strings and comments.
-fn count_tables_and_lists(line: &str) -> usize {
+/// Counts the characters that are among `marks`, outside of strings and comments.
+fn count_marks(line: &str, marks: &str) -> usize {
     let mut count = 0;
     let mut quote = None;
     let mut chars = line.chars();
@@ -46,7 +54,7 @@ fn count_tables_and_lists(line: &str) -> usize {
         match (quote, c) {
             (None, '#') => break,
             (None, '"' | '\'') => quote = Some(c),
-            (None, '[' | '{' | '.') => count += 1,
+            (None, _) if marks.contains(c) => count += 1,
             (Some('"'), '\\') => _ = chars.next(),
             _ if quote == Some(c) => quote = None,
             _ => {}
@@ -79,6 +87,8 @@ mod tests {
     fn a_file_that_is_too_large_to_be_settings_is_refused_before_it_is_parsed() {
         let many_tables = format!("x = [{}", "{a=0},".repeat(50_000));
         assert!(load(&many_tables).unwrap_err().contains("more than 50000 tables and lists: check"));
+        let many_values = format!("x = [{}", "0,".repeat(500_000));
+        assert!(load(&many_values).unwrap_err().contains("more than 120000 values: check"));
         assert!(load(&"\n".repeat(super::MAX_SETTINGS_BYTES + 1)).unwrap_err().contains("too large"));
     }
 
