@@ -1,4 +1,4 @@
-//! Destroys an opening's subject key a configured number of days after its last showing.
+//! Destroys a closed opening's subject key a configured number of days after its last showing.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -68,9 +68,11 @@ pub async fn destroy_expired_keys(
     };
 
     for opening in openings {
-        let Some(EndTime { over_at, settled }) = opening_end_time(writers, &opening).await else { continue };
+        let Some(EndTime { over_at, is_closed, settled }) = opening_end_time(writers, &opening).await else {
+            continue;
+        };
         let expires_at = over_at.plus_s(keep_days.saturating_mul(SECONDS_PER_DAY));
-        if expires_at > now {
+        if !is_closed || expires_at > now {
             continue;
         }
         if expires_at > settled.at(now) {

@@ -77,6 +77,8 @@ impl Read<QueueReceipt> {
 pub struct EndTime {
     /// The start of the last showing or, without showings, the closing time.
     pub over_at: Timestamp,
+    /// Whether the opening has closed. Until then it can get later showings.
+    pub is_closed: bool,
     /// The jumps in the time of the opening's partition.
     pub settled: SettledTime,
 }
@@ -88,7 +90,11 @@ impl Read<EndTime> {
         let unconfirmed = Self::new(Priority::High, |_| Err(Refusal::UnknownOpening));
         Self {
             from_state: Some(|state, opening| {
-                Some(EndTime { over_at: state.over_at(opening)?, settled: state.settled_time })
+                Some(EndTime {
+                    over_at: state.over_at(opening)?,
+                    is_closed: state.is_closed(opening),
+                    settled: state.settled_time,
+                })
             }),
             ..unconfirmed.proving_ownership()
         }

@@ -6,6 +6,7 @@ use hashbrown::HashMap;
 use serde::{Deserialize, Serialize};
 use usher_events::event::{Event, WriterClaimed};
 use usher_events::ids::{Hash, OpeningId};
+use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 use usher_log::record::{DecodeError, Offset, StoredRecord};
 use usher_log::tenure::{Cursor, FencingToken, Verdict};
@@ -278,6 +279,11 @@ impl PartitionState {
         in_memory
             .or_else(|| self.evicted.get(opening).map(|evicted| evicted.over_at))
             .or_else(|| self.archived.get(opening).map(|archived| archived.over_at))
+    }
+
+    /// Whether an existing opening has closed. Only closed ones are evicted or archived.
+    pub(super) fn is_closed(&self, opening: &OpeningId) -> bool {
+        self.openings.get(opening).is_none_or(|chained| chained.opening.state() == OpeningState::Closed)
     }
 
     /// Whether the opening exists, in memory or evicted.

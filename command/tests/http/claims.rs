@@ -199,14 +199,18 @@ async fn an_optional_claim_is_verified_but_not_stored() {
     assert!(shop.subject_key_store.openings().await.unwrap().is_empty());
 }
 
+async fn close_concert(instance: &Instance) {
+    let close =
+        crate::http::requests::post(format!("{CONCERT_PATH}/close")).bearer(OPERATOR_KEY).idempotency_key(1);
+    instance.send(&close).await.expect_status(200);
+}
+
 #[tokio::test]
 async fn no_subject_key_is_created_for_an_unknown_or_closed_opening() {
     let shop = ClaimsFixture::new().await;
     shop.instance.send_expecting_refusal(join_as('a', "kim")).await.expect_problem(404, "unknown-opening");
     shop.instance.open_with(with_claims_required(opening(-1))).await;
-    let close =
-        crate::http::requests::post(format!("{CONCERT_PATH}/close")).bearer(OPERATOR_KEY).idempotency_key(1);
-    shop.instance.send(&close).await.expect_status(200);
+    close_concert(&shop.instance).await;
     shop.instance.send_expecting_refusal(join_as('a', "kim")).await.expect_problem(409, "wrong-state");
     assert!(shop.subject_key_store.openings().await.unwrap().is_empty());
 }
@@ -223,13 +227,21 @@ async fn a_destroyed_subject_key_is_not_recreated() {
 }
 
 #[tokio::test]
-async fn subject_keys_are_destroyed_only_after_the_retention_period() {
+async fn subject_keys_are_destroyed_only_after_the_close_and_the_retention_period() {
     let shop = ClaimsFixture::with_open_opening().await;
     shop.instance.send(&join_as('a', "kim")).await.expect_status(201);
     let concert = OpeningId::new("concert").unwrap();
     let writers = shop.instance.writers();
     // The retention period counts from the test showing, which starts 90,000 s from now.
     let days = |days: u32| Timestamp::now().plus_s(90_000 + days * 86_400);
+    destroy_expired_keys(&*shop.subject_key_store, &writers, 30, days(31)).await;
+    assert_eq!(
+        shop.subject_key_store.openings().await.unwrap().len(),
+        1,
+        "an open sale can get more showings"
+    );
+
+    close_concert(&shop.instance).await;
     destroy_expired_keys(&*shop.subject_key_store, &writers, 30, days(29)).await;
     assert_eq!(shop.subject_key_store.openings().await.unwrap(), [concert]);
     destroy_expired_keys(&*shop.subject_key_store, &writers, 30, days(31)).await;
@@ -255,6 +267,7 @@ async fn start_after_shutdown(dir: &TempDir, hours: i64) -> Instance {
     let mut body = opening(-1);
     body["showings"] = json!([]);
     instance.send(&schedule(&body)).await.expect_status(201);
+    close_concert(&instance).await;
     instance
 }
 
