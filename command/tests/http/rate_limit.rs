@@ -126,7 +126,7 @@ async fn detected_proxy(limits: &JoinRateLimits) -> Option<String> {
 async fn a_proxy_that_is_missing_from_the_trusted_list_is_reported() {
     let through = |letter| join(&visitor(letter)).header("x-forwarded-for", SCHOOL_ADDRESS);
     let cases: [(&[&str], &str, Option<&str>); 3] =
-        [(&[], "10.1.2.3", Some("10.1.2.3")), (&["10.0.0.0/8"], "10.1.2.3", None), (&[], HOME_ADDRESS, None)];
+        [(&[], "10.1.2.3", None), (&["10.0.0.0/8"], "10.1.2.3", None), (&[], HOME_ADDRESS, None)];
     for (trusted, peer, reported) in cases {
         let limits = Arc::new(limits_of_two_joins_per_address(trusted));
         let instance = Instance::with_limits(Arc::clone(&limits)).await;
@@ -227,15 +227,17 @@ async fn forged_headers_sent_through_a_trusted_proxy_do_not_bypass_the_limit() {
 }
 
 #[tokio::test]
-async fn joins_through_a_trusted_proxy_count_against_the_client_address() {
-    let instance = Instance::with_limits(limits_of_two_joins_per_address(&["10.0.0.0/8"])).await;
-    instance.open().await;
+async fn joins_through_a_trusted_or_private_proxy_count_against_the_client_address() {
     let join_for = |letter, address| join(&visitor(letter)).header("x-forwarded-for", address);
-    for (address, letters) in [(HOME_ADDRESS, ['a', 'b']), (SCHOOL_ADDRESS, ['c', 'd'])] {
-        for letter in letters {
-            instance.send_from("10.1.2.3", &join_for(letter, address)).await.expect_status(201);
+    for (trusted, proxy) in [(&["203.0.113.0/24"][..], "203.0.113.9"), (&[], "127.0.0.1")] {
+        let instance = Instance::with_limits(limits_of_two_joins_per_address(trusted)).await;
+        instance.open().await;
+        for (address, letters) in [(HOME_ADDRESS, ['a', 'b']), (SCHOOL_ADDRESS, ['c', 'd'])] {
+            for letter in letters {
+                instance.send_from(proxy, &join_for(letter, address)).await.expect_status(201);
+            }
+            assert_rate_limited(instance.send_from(proxy, &join_for('e', address)).await, "address");
         }
-        assert_rate_limited(instance.send_from("10.1.2.3", &join_for('e', address)).await, "address");
     }
 }
 

@@ -9,7 +9,7 @@ use usher_http::peer::Proxies;
 
 const FORWARDED_FOR_HEADER: HeaderName = HeaderName::from_static("x-forwarded-for");
 
-/// Classifies a join's client for the default rate limits. An unconfigured proxy must not make all its users
+/// Classifies a join's client for the rate limits. An unconfigured proxy must not make all its users
 /// count as one visitor, and a visitor must not escape the limits by forging a header.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum JoinOrigin {
@@ -30,17 +30,19 @@ pub(super) enum JoinOrigin {
 pub(in crate::http) struct ClientAddress {
     /// The classified address, for the default limits and the policy's limit per source.
     pub(super) origin: JoinOrigin,
-    /// The client address that a configured rate limit uses. Only configured proxies may override it.
+    /// The address in `origin`, which a configured rate limit uses. Instances of 0.9.0 need this field.
     pub(super) trusted: IpAddr,
-    /// Whether the peer sends forwarding headers but is not a configured proxy.
+    /// Whether the peer sends forwarding headers but they name no client that is trusted.
     pub(super) is_unlisted_proxy: bool,
 }
 
 impl ClientAddress {
     pub(super) fn from_request(proxies: &Proxies, peer: IpAddr, headers: &HeaderMap) -> Self {
-        let trusted = proxies.client(peer, headers);
-        let is_unlisted_proxy = trusted == peer && has_forwarding_header(headers);
-        Self { origin: JoinOrigin::from_request(proxies, peer, headers), trusted, is_unlisted_proxy }
+        let origin = JoinOrigin::from_request(proxies, peer, headers);
+        let (JoinOrigin::Visitor(trusted) | JoinOrigin::Crowd(trusted) | JoinOrigin::Unnamed(trusted)) =
+            origin;
+        let is_unlisted_proxy = trusted == peer.to_canonical() && has_forwarding_header(headers);
+        Self { origin, trusted, is_unlisted_proxy }
     }
 }
 
