@@ -195,7 +195,8 @@ pub(crate) enum ProjectorAction {
     Inspect,
     /// List the bookings and refunds that Kafka has lost, as JSON lines.
     LostRecords {
-        /// Also accept the loss: rebuild the views without these bookings, and let sales resume.
+        /// Also accept the loss: rebuild the views without these bookings, and pause sales until an operator
+        /// resumes them.
         #[arg(long)]
         accept: bool,
     },
