@@ -42,7 +42,7 @@ use self::sharing::PartitionSharing;
 use super::capabilities::{self, Service};
 use super::lost_records::{self, LossMonitor};
 use super::staff::StaffRoutes;
-use super::webhooks::{Webhooks, report_backlog};
+use super::webhooks::{Webhooks, start_outbox_upkeep};
 use super::{health, servers, topic};
 use crate::cli::{ProjectorAction, View};
 use crate::logging;
@@ -140,7 +140,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     servers::watch_redis(queues.clone(), readiness.clone(), stop.clone());
     servers::watch_pooler(stores.database.clone(), readiness.clone(), stop.clone());
     if let Some(webhooks) = &webhooks {
-        report_backlog(stores.database.clone(), webhooks, stop.clone());
+        start_outbox_upkeep(stores.database.clone(), webhooks, stop.clone());
     }
 
     if !config.export.dir.is_empty() {

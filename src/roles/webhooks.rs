@@ -178,10 +178,11 @@ pub(super) fn postgres_outbox(database: Database, config: &Config) -> Result<Arc
     Ok(Arc::new(PostgresOutbox::new(database, receivers(config)?.unwrap_or_default())))
 }
 
-/// Reports the backlog of the outbox in `database` as metrics, until `stop` is cancelled.
+/// Renews the receivers of the outbox in `database` and reports its backlog as metrics, until `stop` is cancelled.
 #[cfg(feature = "servers")]
-pub(super) fn report_backlog(database: Database, webhooks: &Webhooks, stop: CancellationToken) {
+pub(super) fn start_outbox_upkeep(database: Database, webhooks: &Webhooks, stop: CancellationToken) {
     let outbox = PostgresOutbox::new(database, Arc::clone(&webhooks.receivers));
+    tokio::spawn(stop.clone().run_until_cancelled_owned(outbox.clone().renew_receivers()));
     tokio::spawn(stop.run_until_cancelled_owned(outbox.report_backlog()));
 }
 

@@ -287,13 +287,13 @@ impl Dispatcher {
         message: &Message,
         is_rehearsal: &mut Option<bool>,
     ) -> Result<Option<String>, ViewNotReady> {
-        let Some(enricher) = &self.enricher else { return Ok(Some(message.body.clone())) };
+        let Some(enricher) = &self.enricher else { return Ok(Some(message.unmarked_body())) };
         let is_rehearsal = match *is_rehearsal {
             Some(known) => known,
             None => *is_rehearsal.insert(enricher.is_rehearsal(&queue.opening, message).await?),
         };
 
-        if is_rehearsal && !self.receiver().wants_rehearsals {
+        if is_rehearsal && message.is_withholdable() && !self.receiver().wants_rehearsals {
             return Ok(None);
         }
         enricher.enriched_body(&queue.opening, message, is_rehearsal).await.map(Some)

@@ -27,7 +27,7 @@ use super::outbox::{DeliveryFailure, DeliveryQueue, DeliveryQueueStatus, Outbox,
 use super::receiver::Receiver;
 use crate::halt_state::HaltState;
 use crate::repair::Repair;
-use crate::store::{Batch, Checkpoint, Halt, OperatorAction, PositionedEvent, Skip, Store, StoreError};
+use crate::store::{Batch, Checkpoint, Halt, OperatorAction, Skip, Store, StoreError};
 
 /// Maps a partition to its checkpoint, as JSON.
 const CHECKPOINTS_TABLE: TableDefinition<'_, u32, &[u8]> = TableDefinition::new("places");
@@ -327,13 +327,10 @@ impl Store for EmbeddedOutbox {
     }
 
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
-        let new_messages = {
-            let state = self.lock_state();
-            let is_registered = |receiver: &str, located: &PositionedEvent| {
-                state.registered_since.get(receiver).is_some_and(|since| located.event.at() >= *since)
-            };
-            messages_for_receivers(&self.receivers, &batch.events, is_registered)
-        };
+        let subscription =
+            |it: &Receiver| Some(it.subscription(*self.lock_state().registered_since.get(&it.name)?));
+        let subscriptions = Vec::from_iter(self.receivers.iter().filter_map(subscription));
+        let new_messages = messages_for_receivers(&subscriptions, &batch.events);
         let partition = batch.partition;
         let follows = batch.follows;
         let to = batch.to;

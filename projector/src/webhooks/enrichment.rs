@@ -102,7 +102,7 @@ impl MessageEnricher {
             WebhookKind::HoldExtended
             | WebhookKind::BookingPaid
             | WebhookKind::RefundPaid
-            | WebhookKind::CodeReplaced => message.body.clone(),
+            | WebhookKind::CodeReplaced => message.unmarked_body(),
         };
         Ok(if is_rehearsal { marked_as_rehearsal(body) } else { body })
     }
@@ -131,7 +131,7 @@ impl Lookup<'_> {
         let Some(Body { attributes, data: StoredData { mut data, fares } }) =
             stored.filter(|body| !body.data.data.has_places())
         else {
-            return Ok(self.message.body.clone());
+            return Ok(self.message.unmarked_body());
         };
 
         data.add_details(self, &fares).await?;

@@ -11,8 +11,13 @@ use usher_log::record::Offset;
 use super::attributes::Attributes;
 use super::kind::WebhookKind;
 use super::payloads::{Payload, webhook_payloads};
-use super::receiver::Receiver;
+use super::receiver::Subscription;
 use crate::store::PositionedEvent;
+
+/// Ends the stored body of a message that is withheld if its opening is a rehearsal. Releases before 0.10.0 queued
+/// messages without it, and had promised their delivery. It is JSON whitespace, so every outbox and backup format keeps it,
+/// and 0.9.0 can send the body as it is.
+const WITHHOLDABLE_MARK: char = '\n';
 
 /// A message's position among the messages of its opening.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -49,6 +54,16 @@ impl Message {
     pub(super) fn is_older_than(&self, duration: Duration) -> bool {
         self.since + duration <= Timestamp::now()
     }
+
+    /// Whether the message is withheld if its opening is a rehearsal.
+    pub(super) fn is_withholdable(&self) -> bool {
+        self.body.ends_with(WITHHOLDABLE_MARK)
+    }
+
+    /// The stored body, as it is sent if the views add nothing to it.
+    pub(super) fn unmarked_body(&self) -> String {
+        self.body.trim_end_matches(WITHHOLDABLE_MARK).to_owned()
+    }
 }
 
 /// A message with its receiver and opening.
@@ -84,25 +99,23 @@ pub(super) struct StoredData<D> {
     pub(super) fares: Fares,
 }
 
-/// Returns the messages that `events` produce for `receivers`, in order. `was_registered` tests whether a
-/// receiver existed when an event happened.
+/// Returns the messages that `events` produce for `subscriptions`, in order.
 pub(crate) fn messages_for_receivers(
-    receivers: &[Receiver],
+    subscriptions: &[Subscription],
     events: &[PositionedEvent],
-    was_registered: impl Fn(&str, &PositionedEvent) -> bool,
 ) -> Vec<AddressedMessage> {
     let mut all = Vec::new();
     for located in events {
         for (part, payload) in webhook_payloads(located) {
             let kind = payload.kind();
-            let interested = receivers.iter().filter(|receiver| {
-                receiver.is_subscribed(&located.opening, kind) && was_registered(&receiver.name, located)
-            });
+            let interested = subscriptions
+                .iter()
+                .filter(|it| it.filters.matches(&located.opening, kind) && located.event.at() >= it.since);
             let mut message = None;
-            for receiver in interested {
+            for subscription in interested {
                 let build = || cloud_event(located, part, &payload);
                 let message = message.get_or_insert_with(build).clone();
-                let receiver = receiver.name.clone();
+                let receiver = subscription.receiver.clone();
                 let opening = located.opening.clone();
                 all.push(AddressedMessage { receiver, opening, message });
             }
@@ -117,6 +130,7 @@ fn cloud_event(located: &PositionedEvent, part: u32, payload: &Payload) -> Messa
     let order = MessageOrder { offset: located.offset, part };
 
     let attributes = Attributes::new(&located.opening, order, at, kind.name(), payload.subject.clone());
-    let body = Body { attributes: &attributes, data: &payload.stored }.to_json();
+    let mut body = Body { attributes: &attributes, data: &payload.stored }.to_json();
+    body.push(WITHHOLDABLE_MARK);
     Message { order, id: attributes.id, kind, body, since: at, attempts: 0, refusals: 0, fault: None }
 }

@@ -2,13 +2,13 @@
 
 mod backlog;
 mod backup;
+mod receivers;
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use parking_lot::RwLock;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -26,7 +26,7 @@ use super::outbox::{DeliveryFailure, DeliveryQueue, DeliveryQueueStatus, Outbox,
 use super::receiver::Receiver;
 use crate::checkpoints::{Checkpoints, from_bigint, to_bigint};
 use crate::repair::Repair;
-use crate::store::{Batch, PositionedEvent};
+use crate::store::Batch;
 use crate::tables::{FREQUENT_QUEUE_EVENTS, TableWriteError, Tables};
 
 /// The outbox in Postgres. Cheap to clone.
@@ -34,8 +34,6 @@ use crate::tables::{FREQUENT_QUEUE_EVENTS, TableWriteError, Tables};
 pub struct PostgresOutbox {
     checkpoints: Checkpoints,
     receivers: Arc<Vec<Receiver>>,
-    /// When each receiver was first registered.
-    registered_since: Arc<RwLock<HashMap<String, Timestamp>>>,
 }
 
 fn outbox_error(error: sqlx::Error) -> OutboxError {
@@ -91,11 +89,7 @@ async fn registered_since(pool: &Database) -> Result<impl Iterator<Item = (Strin
 impl PostgresOutbox {
     /// Uses the outbox in the already migrated database of `pool`, for the given receivers.
     pub fn new(pool: impl Into<Database>, receivers: Arc<Vec<Receiver>>) -> Self {
-        Self {
-            checkpoints: Checkpoints::new(pool.into(), PROJECTION_NAME),
-            receivers,
-            registered_since: Arc::default(),
-        }
+        Self { checkpoints: Checkpoints::new(pool.into(), PROJECTION_NAME), receivers }
     }
 
     async fn connection(&self) -> Result<PooledConnection, OutboxError> {
@@ -207,10 +201,10 @@ impl Tables for PostgresOutbox {
         connection: &mut PgConnection,
         batch: &Batch,
     ) -> Result<(), TableWriteError> {
-        let registered = self.registered_since.read().clone();
-        let was_registered = |receiver: &str, located: &PositionedEvent| {
-            registered.get(receiver).is_some_and(|since| located.event.at() >= *since)
-        };
+        if batch.events.is_empty() {
+            return Ok(());
+        }
+        let subscriptions = self.subscriptions(connection).await?;
 
         let mut receivers = Vec::new();
         let mut openings = Vec::new();
@@ -220,7 +214,7 @@ impl Tables for PostgresOutbox {
         let mut kinds = Vec::new();
         let mut bodies = Vec::new();
         let mut times = Vec::new();
-        for addressed_message in messages_for_receivers(&self.receivers, &batch.events, was_registered) {
+        for addressed_message in messages_for_receivers(&subscriptions, &batch.events) {
             receivers.push(addressed_message.receiver);
             openings.push(addressed_message.opening.as_str().to_owned());
             offsets.push(to_bigint(addressed_message.message.order.offset));
@@ -269,13 +263,9 @@ impl Tables for PostgresOutbox {
 #[async_trait]
 impl Outbox for PostgresOutbox {
     async fn know(&self, receivers: &[String]) -> Result<(), OutboxError> {
-        let insert = sqlx::query(
-            "INSERT INTO usher_webhooks.receivers (name, since) SELECT name, $2 FROM UNNEST($1::text[]) name
-             ON CONFLICT DO NOTHING",
-        );
-        let insert = insert.bind(receivers).bind(Timestamp::now().0);
-        insert.execute(&self.checkpoints.pool).await.map_err(outbox_error)?;
-        *self.registered_since.write() = registered_since(&self.checkpoints.pool).await?.collect();
+        for receiver in self.receivers.iter().filter(|it| receivers.contains(&it.name)) {
+            self.register(receiver).await?;
+        }
         Ok(())
     }
 

@@ -62,12 +62,35 @@ pub enum ReceiverConfigError {
     Secrets(String),
 }
 
+/// Which webhooks a receiver gets. An empty list means all.
+#[derive(Debug, Clone)]
+pub(crate) struct Filters {
+    pub(crate) prefixes: Vec<String>,
+    /// The types' names, because a projector of a newer release may have stored a type that this one does not know.
+    pub(crate) types: Vec<String>,
+}
+
+impl Filters {
+    pub(crate) fn matches(&self, opening: &OpeningId, kind: WebhookKind) -> bool {
+        let within = |prefix: &String| opening.as_str().starts_with(prefix.as_str());
+        (self.prefixes.is_empty() || self.prefixes.iter().any(within))
+            && (self.types.is_empty() || self.types.iter().any(|name| name == kind.name()))
+    }
+}
+
+/// A registered receiver, for which messages are queued.
+pub(crate) struct Subscription {
+    pub(crate) receiver: String,
+    /// When the receiver was first registered. It gets no earlier events.
+    pub(crate) since: Timestamp,
+    pub(crate) filters: Filters,
+}
+
 /// A validated webhook receiver. Share it by reference, since it cannot be cloned.
 pub struct Receiver {
     pub(crate) name: String,
     pub(crate) url: Uri,
-    prefixes: Vec<String>,
-    kinds: Vec<WebhookKind>,
+    pub(crate) filters: Filters,
     pub(crate) wants_rehearsals: bool,
     signers: RwLock<Vec<Webhook>>,
 }
@@ -124,8 +147,10 @@ impl Receiver {
             Some(signers) if (1..=MAX_SECRETS).contains(&signers.len()) => Ok(Self {
                 name,
                 url,
-                prefixes,
-                kinds: types,
+                filters: Filters {
+                    prefixes,
+                    types: types.iter().map(|kind| kind.name().to_owned()).collect(),
+                },
                 wants_rehearsals: rehearsals,
                 signers: RwLock::new(signers),
             }),
@@ -144,11 +169,8 @@ impl Receiver {
         &self.name
     }
 
-    /// Whether the receiver's filters match this opening and webhook type.
-    pub(crate) fn is_subscribed(&self, opening: &OpeningId, kind: WebhookKind) -> bool {
-        let within = |prefix: &String| opening.as_str().starts_with(prefix.as_str());
-        (self.prefixes.is_empty() || self.prefixes.iter().any(within))
-            && (self.kinds.is_empty() || self.kinds.contains(&kind))
+    pub(crate) fn subscription(&self, since: Timestamp) -> Subscription {
+        Subscription { receiver: self.name.clone(), since, filters: self.filters.clone() }
     }
 
     /// Signs a message with each secret, and returns the signatures separated by spaces.
@@ -259,11 +281,11 @@ mod tests {
         });
         let receiver = receiver.unwrap();
         let opening = |id: &str| OpeningId::new(id).unwrap();
-        assert!(receiver.is_subscribed(&opening("film-a"), WebhookKind::RefundDue));
-        assert!(!receiver.is_subscribed(&opening("film-a"), WebhookKind::SeatsHeld));
-        assert!(!receiver.is_subscribed(&opening("concert"), WebhookKind::RefundDue));
+        assert!(receiver.filters.matches(&opening("film-a"), WebhookKind::RefundDue));
+        assert!(!receiver.filters.matches(&opening("film-a"), WebhookKind::SeatsHeld));
+        assert!(!receiver.filters.matches(&opening("concert"), WebhookKind::RefundDue));
         let all = Receiver::new(valid_config()).unwrap();
-        assert!(all.is_subscribed(&opening("concert"), WebhookKind::SeatsHeld));
+        assert!(all.filters.matches(&opening("concert"), WebhookKind::SeatsHeld));
     }
 
     #[test]

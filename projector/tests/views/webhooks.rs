@@ -5,4 +5,5 @@ pub(crate) mod dispatchers;
 mod mock_receiver;
 pub(crate) mod outbox;
 pub(crate) mod restored_outbox;
+mod shared_receivers;
 mod withheld;

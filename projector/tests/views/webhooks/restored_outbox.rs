@@ -77,13 +77,17 @@ async fn project_and_back_up(
     project_into_outbox(&outbox, records).await;
     deliver_webhooks(&outbox, delivered).await;
     drop(outbox);
+    back_up(fixture).await
+}
+
+pub(crate) async fn back_up(fixture: &OutboxFixture) -> OutboxContents {
     match fixture {
         OutboxFixture::File(dir) => EmbeddedOutbox::contents(&dir.path().join("webhooks.redb")).unwrap(),
         OutboxFixture::Database(database) => PostgresOutbox::contents(&database.pool, 1).await.unwrap(),
     }
 }
 
-async fn restore(fixture: &OutboxFixture, contents: &OutboxContents) {
+pub(crate) async fn restore(fixture: &OutboxFixture, contents: &OutboxContents) {
     match fixture {
         OutboxFixture::File(dir) => {
             EmbeddedOutbox::restore(&dir.path().join("webhooks.redb"), contents).unwrap()

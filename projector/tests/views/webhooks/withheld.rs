@@ -17,6 +17,7 @@ use crate::support::harness::WAIT;
 use crate::support::history::LogEntry;
 use crate::webhooks::mock_receiver::{MockReceiver, MockResponse};
 use crate::webhooks::outbox::{OutboxFixture, receiver_config};
+use crate::webhooks::restored_outbox::{back_up, restore};
 
 /// A shop, the outbox with its webhooks, and views that are empty at first.
 struct Sale {
@@ -38,7 +39,7 @@ impl Sale {
         shop.listen(listener);
 
         let outbox = fixture.open(&receivers).await;
-        apply_history(&*outbox, history, 100).await;
+        apply_remaining(&*outbox, history).await;
         Self { shop, outbox, receivers, views: Arc::new(MemoryBookings::new(1)) }
     }
 
@@ -116,6 +117,29 @@ async fn a_rehearsal_s_webhooks_go_only_to_a_receiver_that_asks_and_are_marked()
     for (title, field) in [("Week 1", Some(true)), ("A rehearsal", None)] {
         assert_eq!(marks_received(title, field, false).await, json!([]));
         assert_eq!(marks_received(title, field, true).await, json!([true, true, true, true]));
+    }
+}
+
+#[tokio::test]
+async fn a_restored_outbox_delivers_what_an_earlier_release_queued_for_a_rehearsal_and_withholds_the_rest() {
+    let history = sale_in("A rehearsal", None, Timestamp::now());
+    for fixture in OutboxFixture::all_backends().await {
+        drop(Sale::new(&fixture, &history, false).await);
+        let mut backup = back_up(&fixture).await;
+        // Earlier releases stored compact JSON, and nothing else.
+        let hold = backup.messages.iter_mut().find(|it| it.message.kind == WebhookKind::SeatsHeld).unwrap();
+        hold.message.body = serde_json::from_str::<Value>(&hold.message.body).unwrap().to_string();
+        restore(&fixture, &backup).await;
+
+        let sale = Sale::new(&fixture, &history, false).await;
+        assert_eq!(sale.queue().await.waiting, 2);
+        apply_history(&*sale.views, &history, 100).await;
+        let attempts = sale.dispatch_all().await;
+        let sent =
+            Vec::from_iter(attempts.iter().map(|body| json!([body["type"], body["data"]["rehearsal"]])));
+        assert_eq!(sent, [json!(["seats.held", true]), json!(["seats.held", true])]);
+
+        fixture.remove().await;
     }
 }
 
