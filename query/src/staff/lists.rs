@@ -23,6 +23,7 @@ use axum::response::Response;
 use futures::{StreamExt, stream};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use usher_events::halls::ShownNames;
 use usher_events::ids::{OpeningId, ShowingId, Ticket};
 use usher_events::venues::VenueAccess;
 use usher_http::as_of::AsOf;
@@ -34,6 +35,7 @@ use usher_projector::page::{Page, Paging};
 use usher_projector::store::{self, ViewError};
 use utoipa::IntoParams;
 
+use self::cursor::Epoch;
 pub(crate) use self::routes::routes;
 use self::visible::VisibleList;
 use crate::callers::SaleReader;
@@ -53,6 +55,7 @@ pub(crate) type PageResult<Row> = Result<store::AsOf<Page<Row>>, ViewError>;
 /// An export column's heading, and the function that formats its cell.
 type Column<Row> = (&'static str, fn(&Row, DecimalSeparator) -> String);
 type LastChange<Row> = fn(&Row) -> Offset;
+type AddNames<Row> = fn(&mut Row, &ShownNames);
 
 /// A staff list, implemented by the type that holds its filters.
 pub(crate) trait StaffList: DeserializeOwned + Send + Sync + 'static {
@@ -65,6 +68,8 @@ pub(crate) trait StaffList: DeserializeOwned + Send + Sync + 'static {
     /// The projection that has the rows.
     const PROJECTION: &'static str = "booking";
     const COLUMNS: &'static [Column<Self::Row>];
+    /// Gives a row the new names of renamed places. `None` if no column has them.
+    const ADD_NAMES: Option<AddNames<Self::Row>> = None;
     /// Returns the log offset of a row's last change. `None` if the list cannot be read in order of change.
     const LAST_CHANGE: Option<LastChange<Self::Row>> = None;
     /// The permission with which staff may list the rows at their venues. `None` if the rows have no showing, so that the
@@ -115,8 +120,9 @@ struct ListParams {
     limit: Option<usize>,
     /// Where the page starts: the `next` value of the previous page
     cursor: Option<String>,
-    /// List only the rows that changed after this point, in order of change. Pass `start`, or the `as_of` of an earlier
-    /// read's last page. Not supported by the visitor list
+    /// List only the rows that changed after this point, in order of change. Pass `start`, or the `as_of` of the last page
+    /// of an earlier read with this parameter. After a restore, that gets 422: begin again with `start`. Not supported by the
+    /// visitor list
     changed_after: Option<String>,
     /// Filter by the name of a sales channel. Not supported by the visitor list
     channel: Option<String>,
@@ -177,7 +183,7 @@ impl<L: StaffList> ListRequest<L> {
         if let Some((own, filter)) = own.zip(list.owner_filter()) {
             reader.authorize_owner(filter.get_or_insert(own))?;
         }
-        Ok(Self(VisibleList { list, venues, is_for_staff: reader.is_staff() }, params))
+        Ok(Self(VisibleList { list, venues, is_for_staff: reader.is_staff(), names: None }, params))
     }
 
     async fn respond<Document: Serialize>(
@@ -186,7 +192,7 @@ impl<L: StaffList> ListRequest<L> {
         opening: OpeningId,
         document: impl FnOnce(Page<L::Row>, Option<String>, AsOf) -> Document,
     ) -> Result<Response, Problem> {
-        let Self(list, ListParams { limit, cursor, changed_after, format, decimal, after, .. }) = self;
+        let Self(mut list, ListParams { limit, cursor, changed_after, format, decimal, after, .. }) = self;
         let limit = limit.unwrap_or(MAX_PAGE_SIZE);
         if !(1..=MAX_PAGE_SIZE).contains(&limit) {
             return Err(Problem::invalid(
@@ -206,11 +212,20 @@ impl<L: StaffList> ListRequest<L> {
 
         let is_file = matches!(format, Some(ResponseFormat::Csv | ResponseFormat::Xlsx));
         let limit = if is_file { EXPORT_PAGE_SIZE } else { limit };
-        let paging =
-            cursor::parse(cursor.as_deref(), changed_after.as_deref(), state.partition_of(&opening), limit)?;
+        let epoch = Epoch::current(&state);
+        let paging = cursor::parse(
+            cursor.as_deref(),
+            changed_after.as_deref(),
+            state.partition_of(&opening),
+            epoch,
+            limit,
+        )?;
 
         let (partition, at_least) =
             AfterParam::new(after).wait_for_views(&state, &opening, L::REQUIRED_VIEWS).await?;
+        if is_file && L::ADD_NAMES.is_some() {
+            list.names = Some(state.with_current_names(state.shown_names(&opening, partition).await?).await);
+        }
         let found = state
             .poll_until_position(L::PROJECTION, partition, at_least, || {
                 list.read_page(&state, &opening, paging)
@@ -241,7 +256,11 @@ impl<L: StaffList> ListRequest<L> {
         }
 
         let next = cursor::next::<L>(&found.value, paging).and_then(cursor::format);
-        private_json(&document(found.value, next, AsOf::one(partition, found.position)))
+        let as_of = match changed_after {
+            Some(_) => epoch.token(partition, found.position),
+            None => AsOf::one(partition, found.position),
+        };
+        private_json(&document(found.value, next, as_of))
     }
 }
 

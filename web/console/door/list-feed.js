@@ -2,12 +2,16 @@
 // Reads a showing's bookings for a door: all of them at first, and then only those that have changed.
 
 import { readBookings } from "./door-list.js";
+import { ApiError } from "../shell/api-client.js";
 
-/** A restore from a backup makes positions meaningless, and a door cannot always tell that one has happened. */
+/** The server refuses a position from before a restore, but cannot tell if its disk was put back by other means. */
 const WHOLE_LIST_EVERY_MS = 30 * 60_000;
 
-/** @param {string} asOf A position in one partition */
-const offsetOf = (asOf) => Number(asOf.split(".")[1]);
+/** Matches the offset in a position of one partition. After a restore, a list's position goes on with a mark of it. */
+const OFFSET = /\.(\d+)/;
+
+/** @param {string} asOf */
+const offsetOf = (asOf) => Number(OFFSET.exec(asOf)?.[1]);
 
 export class ListFeed {
   /** What the door's list is known to include. Null if it must be read whole.
@@ -31,7 +35,9 @@ export class ListFeed {
   /** Call this after storing a command's response. It may be older than a row that was read while it was on its way.
    * @param {string} position The command's */
   rewindTo(position) {
-    if (this.#known && offsetOf(position) < offsetOf(this.#known.position)) this.#known = { ...this.#known, position };
+    const offset = offsetOf(position);
+    if (this.#known && offset < offsetOf(this.#known.position))
+      this.#known = { ...this.#known, position: this.#known.position.replace(OFFSET, `.${offset}`) };
   }
 
   /**
@@ -46,12 +52,16 @@ export class ListFeed {
     const known = isUsable ? this.#known : null;
 
     const filters = { showing: this.#showing, changed_after: known?.position ?? "start", ...(after && { after }) };
-    const { bookings, asOf } = await readBookings(this.#api, this.#opening, filters);
-    if (known && offsetOf(asOf) < offsetOf(known.position)) {
+    const changes = await readBookings(this.#api, this.#opening, filters).catch((error) => {
+      if (known && error instanceof ApiError && error.document.field === "changed_after") return null;
+      throw error;
+    });
+    if (!changes || (known && offsetOf(changes.asOf) < offsetOf(known.position))) {
       this.restart();
       return this.read(plan, after);
     }
 
+    const { bookings, asOf } = changes;
     const confirm = () => {
       // A restart during the read stays in force.
       if (!known || this.#known === known)

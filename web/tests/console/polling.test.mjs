@@ -3,6 +3,8 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { mock, test } from "node:test";
+import { ListFeed } from "../../console/door/list-feed.js";
+import { ApiError } from "../../console/shell/api-client.js";
 import { Activity, Poll } from "../../console/shell/polling.js";
 import {
   DESKTOP,
@@ -190,6 +192,30 @@ test("a door reads only changes, learns of cancellations and undone scans, and s
   await page.clock.fastForward("31:00");
   await waitUntil("half an hour later, it has done so again", () => wholeLists() === 2);
   await closeContexts(context);
+});
+
+test("a door reads its whole list when its position is refused after a restore, and then only changes", async () => {
+  let mark = "";
+  const asked = [];
+  const read = async (url) => {
+    const position = new URL(url, service.base).searchParams.get("changed_after");
+    asked.push(position);
+    if (position !== "start" && !position.endsWith(mark)) throw new ApiError(422, { field: "changed_after" });
+    return { bookings: [], next: null, as_of: `3.20${mark}` };
+  };
+  const feed = new ListFeed({ read }, "gala", "evening");
+  const readsWholeList = async () => {
+    const { isWhole, confirm } = await feed.read("hall", "");
+    confirm();
+    return isWhole;
+  };
+
+  await readsWholeList();
+  mark = "_4294967295.1";
+  assert.equal(await readsWholeList(), true);
+  feed.rewindTo("3.17");
+  assert.equal(await readsWholeList(), false);
+  assert.deepEqual(asked, ["start", "3.20", "start", `3.17${mark}`]);
 });
 
 test("a door reads a row again that it discarded because of its own scan", async () => {

@@ -62,7 +62,7 @@ macro_rules! endpoint {
                          (String = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"))),
                 (status = 403, description = "Problem `forbidden`"),
                 (status = 404, description = "Problem `not-found`: no such opening at `as_of`"),
-                (status = 422, description = "Problem `invalid`: the page size is out of range, or the list is too long for xlsx")
+                (status = 422, description = "Problem `invalid`: the page size is out of range, the list is too long for xlsx, or `changed_after` is from before a restore")
             )
         )]
         async fn $name(
