@@ -55,6 +55,20 @@ fn an_opening_accepts_commands_for_half_a_year_after_its_last_showing() {
 }
 
 #[test]
+fn an_opening_whose_gate_is_bypassed_is_archived_only_after_the_bypass_has_ended() {
+    let set_bypass = |bypass| Command::ChangeGate { bypass: Some(bypass), rollover: None };
+    let mut cluster = cluster_days_after_showing(1);
+    cluster.send_ok(0, set_bypass(true));
+
+    let node = restart_at(&mut cluster, 0, days_after_showing(365));
+    cluster.advance_to(days_after_showing(367));
+    cluster.send_ok(node, set_bypass(false));
+
+    cluster.advance_to(days_after_showing(367 + 180));
+    expect_archived_refusal(&mut cluster, node);
+}
+
+#[test]
 fn the_owner_and_followers_archive_an_opening_at_the_same_record() {
     let mut cluster = cluster_days_after_showing(181);
     for command in [join(1), join(1), schedule(&draw_keys("k"))] {

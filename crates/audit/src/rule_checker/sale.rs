@@ -67,7 +67,8 @@ impl SaleState {
         }
         if !matches!(event, Event::RefusalsCounted(_)) {
             check.require(!self.is_archived(check.at), "an opening that is not archived");
-            // Only an overdue timer gets here, after an outage or a jump of the clock. The half year begins again.
+            // Only an overdue timer, or an event during a gate's bypass or an unfinished exchange, gets here. The half
+            // year begins again.
             if self.is_long_over(check.at) {
                 self.closed_at = check.at;
             }
@@ -209,6 +210,8 @@ impl SaleState {
 
     fn is_archived(&self, at: Timestamp) -> bool {
         self.is_long_over(at)
+            && !self.gate.bypass
+            && self.bookings.unfinished_exchanges.is_empty()
             && self.holds.by_deadline.is_empty()
             && self.bookings.next_cancellation().is_none()
             && self.tickets.window_places.is_empty()

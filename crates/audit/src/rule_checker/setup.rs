@@ -28,7 +28,7 @@ pub(super) struct AnnouncedSchedule {
 /// The opening's gate flags, as the latest `GateChanged` set them.
 #[derive(Debug, Default, PartialEq)]
 pub(super) struct GateState {
-    bypass: bool,
+    pub(super) bypass: bool,
     pub(super) rollover: bool,
 }
 

@@ -18,9 +18,15 @@ impl Opening {
     }
 
     /// When the opening becomes archived. `None` until it is closed and has no pending timer, such as a hold
-    /// that expires after an outage.
+    /// that expires after an outage. Also `None` during a gate's bypass, because a site that fails closed would
+    /// otherwise turn everybody away, and while an exchange is unfinished, because it may still owe a refund.
     pub fn archived_from(&self) -> Option<Timestamp> {
-        let closed_at = self.lifecycle.closed_at().filter(|at| self.next_due(*at).is_none())?;
+        let is_idle = |at: &Timestamp| {
+            self.next_due(*at).is_none()
+                && !self.lifecycle.gate().bypass
+                && !self.bookings.has_unfinished_exchange()
+        };
+        let closed_at = self.lifecycle.closed_at().filter(is_idle)?;
         Some(self.over_at().max(closed_at).plus_s(ARCHIVED_AFTER_S))
     }
 
