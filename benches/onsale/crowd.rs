@@ -122,12 +122,14 @@ fn time_tools(deployment: Deployment, sale: &Sale) -> Vec<(String, f64)> {
         .map(|name| dir.path().join(name).display().to_string());
     let opening = sale.opening_id.as_str();
     let url = format!("{}/v1/openings/{}", query.url(), sale.opening_id);
+    let mut extracting = vec!["--log", &backup, "--opening", opening, "--to", &extract];
+    extracting.extend((!measured_binary.is_baseline).then_some("--include-valid-references"));
     let tools: [(&str, &[&str]); 7] = [
         ("verify-draw", &[&url]),
         ("snapshot", &[]),
         ("log copy", &["--from", "kafka", "--to", &backup]),
         ("audit check", &["--log", &backup]),
-        ("audit extract", &["--log", &backup, "--opening", opening, "--to", &extract]),
+        ("audit extract", &extracting),
         ("audit report", &["--log", &extract, "--opening", opening, "--html", &report]),
         ("export", &["--log", &backup, "--opening", opening, "--format", "parquet", "--out", &export]),
     ];

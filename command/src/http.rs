@@ -55,7 +55,7 @@ use utoipa_axum::router::OpenApiRouter;
 
 pub use beacon::{Round, submit_beacon_as};
 pub use forward::Forwarder;
-pub use opening_lookup::{check_whole_opening, reject_unknown_opening};
+pub use opening_lookup::{WholeOpening, check_whole_opening, look_up_opening, reject_unknown_opening};
 pub use openings::schedule_as;
 pub use rate_limit::JoinRateLimits;
 

@@ -41,7 +41,8 @@ test("from the lobby to a booking that staff see, behind a proxy that tells comm
   await says(staff, "#call", "Running normally.");
   // The proxy must send this to `command`, because `query` cannot read the log.
   await goTo(staff, "report");
-  const [extract] = await Promise.all([staff.waitForEvent("download"), staff.click("[name=extract]")]);
+  await staff.click("[name=extract]");
+  const [extract] = await Promise.all([staff.waitForEvent("download"), staff.click("dialog[open] [value=yes]")]);
   const { stdout } = await promisify(execFile)(BINARY, ["audit", "check", "--log", await extract.path(), "--json", "-"], { env: {} });
   assert.equal(JSON.parse(stdout).totals.bookings, 1);
   await done(context);

@@ -6,6 +6,7 @@ use axum::extract::Request;
 use axum::http::{HeaderMap, StatusCode, header};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use serde::Deserialize;
 use serde_json::Value;
 use tower::ServiceExt;
 use usher_events::ids::{OpeningId, Ticket};
@@ -36,14 +37,34 @@ pub async fn reject_unknown_opening(api: &Router, opening: &OpeningId) -> Result
     }
 }
 
-/// Refuses unless the key in `headers` reaches all showings of `opening`. Returns the position up to which that holds.
-///
-/// It asks for a source report, which is a read of the whole opening that reaches the owner from any instance.
+/// What the owner of an opening says about it.
+#[derive(Debug, Deserialize)]
+pub struct WholeOpening {
+    /// The position up to which this holds.
+    pub as_of: AsOf,
+    /// Whether booking references may still admit guests. An owner of an earlier release does not say.
+    pub has_valid_references: Option<bool>,
+}
+
+/// Refuses unless the key in `headers` reaches all showings of `opening`, which nobody knows of an archived one.
 pub async fn check_whole_opening(
     api: &Router,
     opening: &OpeningId,
     headers: &HeaderMap,
-) -> Result<AsOf, Problem> {
+) -> Result<WholeOpening, Problem> {
+    look_up_opening(api, opening, headers).await?.ok_or_else(|| {
+        Problem::forbidden("an archived opening's venues are no longer known: use a key without a venue")
+    })
+}
+
+/// Like [`check_whole_opening`], but returns `None` for an archived opening, whatever the key's venues.
+///
+/// It asks for a source report, which is a read of the whole opening that reaches the owner from any instance.
+pub async fn look_up_opening(
+    api: &Router,
+    opening: &OpeningId,
+    headers: &HeaderMap,
+) -> Result<Option<WholeOpening>, Problem> {
     let mut request = Request::post(format!("/v1/openings/{opening}/source-reports"))
         .header(header::CONTENT_TYPE, "application/json");
     if let Some(key) = headers.get(header::AUTHORIZATION) {
@@ -55,13 +76,9 @@ pub async fn check_whole_opening(
         StatusCode::OK => {}
         StatusCode::FORBIDDEN => return Err(problems::from_refusal(&Refusal::OtherVenue)),
         StatusCode::NOT_FOUND => return Err(problems::from_refusal(&Refusal::UnknownOpening)),
-        StatusCode::GONE => {
-            let detail = "an archived opening's venues are no longer known: use a key without a venue";
-            return Err(Problem::forbidden(detail));
-        }
+        StatusCode::GONE => return Ok(None),
         _ => return Err(problems::owner_changed()),
     }
     let document = body::read(response.into_body(), body::SMALL_LIMIT_BYTES).await?;
-    let mut document: Value = serde_json::from_slice(&document).map_err(Problem::internal)?;
-    serde_json::from_value(document["as_of"].take()).map_err(Problem::internal)
+    serde_json::from_slice(&document).map(Some).map_err(Problem::internal)
 }

@@ -6,6 +6,7 @@ use axum::response::{ErrorResponse, Response};
 use serde::{Deserialize, Serialize};
 use usher_events::event::SourceRule;
 use usher_events::ids::{Actor, ActorHeader, OpeningId, Source};
+use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
 use usher_http::body::{Json, Path, Query};
 use usher_http::problem::Problem;
@@ -65,6 +66,9 @@ struct SourceReport {
         "source": "9f31c2aa0b8e4c9f", "tickets": 10, "signed_in": 2, "removed": 0, "rule": "limited", "held_seats": 8
     }]))]
     sources: Vec<SourceFigures>,
+    /// Whether the opening has bookings, and a showing that has not ended. An extract then needs
+    /// `include_valid_references`.
+    has_valid_references: bool,
     #[schema(example = "3.1042")]
     as_of: String,
 }
@@ -93,14 +97,16 @@ async fn report_sources(
     struct Body {
         #[serde(flatten)]
         report: usher_opening::SourceReport,
+        has_valid_references: bool,
         as_of: AsOf,
     }
 
+    let now = Timestamp::now();
     let read = Read::new(Priority::High, move |opening| {
-        opening.check_manages(&venues).map(|()| opening.source_report())
+        opening.check_manages(&venues).map(|()| (opening.source_report(), opening.has_valid_references(now)))
     });
-    let (report, as_of) = state.read(&opening, read.proving_ownership()).await?;
-    Ok(response::json_response(StatusCode::OK, &Body { report, as_of })?)
+    let ((report, has_valid_references), as_of) = state.read(&opening, read.proving_ownership()).await?;
+    Ok(response::json_response(StatusCode::OK, &Body { report, has_valid_references, as_of })?)
 }
 
 /// A request to limit, exempt or block a source.

@@ -17,7 +17,7 @@ use tokio::sync::{Mutex, mpsc};
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 use usher_backup::extract::{Chunk, ExtractWriter, Header, WriteError};
-use usher_command::http::check_whole_opening;
+use usher_command::http::{check_whole_opening, look_up_opening};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_events::venues::VenueAccess;
@@ -35,8 +35,6 @@ use utoipa::openapi::RefOr;
 use utoipa::openapi::schema::{KnownFormat, ObjectBuilder, Schema, SchemaFormat, Type};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
-
-use super::NoParams;
 
 /// After each chunk the extraction pauses this many times as long as it worked, so it takes at most
 /// a quarter of a core. A low thread priority would stall the writer whenever they share a lock.
@@ -91,27 +89,39 @@ impl utoipa::PartialSchema for ExtractFile {
 
 impl utoipa::ToSchema for ExtractFile {}
 
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ExtractParams {
+    #[serde(default)]
+    include_valid_references: bool,
+}
+
 /// Download an extract of the log for auditors. Changes nothing.
 ///
 /// The file has this opening's records and the public receipt keys, and no private key or other opening. Every
-/// `usher audit` and `usher export` command accepts it as `--log`. It includes payment references and the reasons
-/// that staff gave. If an error occurs after the response has begun, the transfer is aborted.
+/// `usher audit` and `usher export` command accepts it as `--log`. It includes booking and payment references, and
+/// the reasons that staff gave. If an error occurs after the response has begun, the transfer is aborted.
 #[utoipa::path(
     post, path = "/v1/openings/{opening}/extracts", tag = "console",
     security(("operator" = [])),
-    params(("opening" = String, Path)),
+    params(
+        ("opening" = String, Path),
+        ("include_valid_references" = Option<bool>, Query, description = "Make the extract although its booking \
+            references still admit guests, as they do until the opening's last showing ends.")
+    ),
     responses(
         (status = 200, description = "The extract, streamed", body = inline(ExtractFile),
             content_type = "application/octet-stream"),
         (status = 404, description = "Problem `unknown-opening`; `not-found` from `query` or `projector`"),
         (status = 409, description = "Problem `extract-running`: an instance makes one extract at a time"),
+        (status = 422, description = "Problem `invalid`: booking references still admit guests"),
         (status = 503, description = "Problem `extract-unavailable`: the log cannot be read now")
     )
 )]
 async fn download_extract(
     State(state): State<ExtractsState>,
     Path(opening): Path<OpeningId>,
-    _: Query<NoParams>,
+    Query(ExtractParams { include_valid_references }): Query<ExtractParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let ExtractsState { keys, log, command_api, partitions, skipped_records, extract_lock, stop } = state;
@@ -119,11 +129,18 @@ async fn download_extract(
     let (by, venues) = authorize_at_venues(&caller, Right::Manage, &opening)?;
     let (ExtractLog { log, receipts }, command_api) =
         log.zip(command_api).ok_or_else(|| Problem::not_found("only `serve` and `command` make extracts"))?;
-    // A venue's extract ends where its key was checked, so that it lacks a showing that another venue gets meanwhile.
-    let checked_at = match venues {
-        VenueAccess::All => None,
+
+    // Ask the writer, because the log would tell only after the response has begun.
+    let checked = match venues {
+        VenueAccess::All => look_up_opening(&command_api, &opening, &headers).await?,
         VenueAccess::Only(_) => Some(check_whole_opening(&command_api, &opening, &headers).await?),
     };
+    if !include_valid_references && checked.as_ref().is_some_and(|it| it.has_valid_references != Some(false))
+    {
+        let detail = "the extract's booking references admit guests until the opening's last showing ends: wait until \
+                      then, or add `?include_valid_references=true` if its reader may have them";
+        return Err(Problem::invalid("include_valid_references", detail));
+    }
 
     let extract_lock = extract_lock
         .try_lock_owned()
@@ -134,7 +151,8 @@ async fn download_extract(
     let receipt_keys = public_keys(&receipts)?;
     let header = Header::new(opening.clone(), partitions, receipt_keys);
     let source = LogSource::new(log, [(header.partition(), 0)]);
-    let end = checked_at.map(|as_of| as_of.position(header.partition()));
+    // End at the check, so that the extract lacks a first booking, or another venue's showing, that arrives meanwhile.
+    let end = checked.map(|checked| checked.as_of.position(header.partition()));
     let extraction = ExtractWriter::new(header, end, skipped_records).map_err(Problem::internal)?;
 
     let (sender, mut receiver) = mpsc::channel(1);

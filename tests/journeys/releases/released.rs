@@ -315,7 +315,17 @@ async fn record_serve_fixtures(folder: &Path, binary: &str) {
     let log = data.to_str().unwrap();
     run_program(
         binary,
-        &["audit", "extract", "--log", log, "--opening", format_3::OPENING_ID, "--to", &extract],
+        &[
+            "audit",
+            "extract",
+            "--log",
+            log,
+            "--opening",
+            format_3::OPENING_ID,
+            "--to",
+            &extract,
+            "--include-valid-references",
+        ],
     );
     back_up(&["--to", &incremental, "--since", &full]);
     pack_archive(&folder.join("serve.tar.gz"), dir.path(), &["data"]);

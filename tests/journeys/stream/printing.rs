@@ -46,7 +46,17 @@ async fn a_backup_and_an_extract_have_the_same_events_as_their_log() {
         ["backup.usher", "extract.usher"].map(|name| dir.path().join(name).display().to_string());
     usher_testing::succeeds(&["log", "copy", "--from", &data, "--to", &backup], &[]).await;
     usher_testing::succeeds(
-        &["audit", "extract", "--log", &data, "--opening", "fares", "--to", &extract],
+        &[
+            "audit",
+            "extract",
+            "--log",
+            &data,
+            "--opening",
+            "fares",
+            "--to",
+            &extract,
+            "--include-valid-references",
+        ],
         &[],
     )
     .await;

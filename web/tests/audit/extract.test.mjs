@@ -28,6 +28,7 @@ import { beaconAfter } from "../../console/rules/beacon.js";
 
 const workDir = tempDir();
 const [BACKUP_FILE, EXTRACT_FILE] = ["backup.usher", "extract.usher"];
+const WITH_REFERENCES = "?include_valid_references=true";
 const readFile = (file) => readFileSync(join(workDir, file));
 const writeFile = (file, content) => writeFileSync(join(workDir, file), content);
 
@@ -46,8 +47,12 @@ async function assertFails(expectedCode, message, ...args) {
   assert.match(stderr, message);
 }
 
-const downloadExtract = (opening, key = OPERATOR_KEY) =>
-  fetch(`${service.base}/v1/openings/${opening}/extracts`, {
+/** Writes an extract of the audited opening, whose showing is still ahead. */
+const writeExtract = (...args) =>
+  assertSucceeds("audit", "extract", "--opening", auditedOpening, "--include-valid-references", ...args);
+
+const downloadExtract = (opening, { key = OPERATOR_KEY, query = "" } = {}) =>
+  fetch(`${service.base}/v1/openings/${opening}/extracts${query}`, {
     method: "POST",
     headers: key ? { authorization: `Bearer ${key}` } : {},
   });
@@ -77,7 +82,7 @@ before(async () => {
   writeFile("receipt.txt", await fetchReceipt(auditedOpening, buyer));
   // The tests compare against a backup, because the live log keeps changing.
   await assertSucceeds("log", "copy", "--from", service.dir, "--to", BACKUP_FILE);
-  await assertSucceeds("audit", "extract", "--log", BACKUP_FILE, "--opening", auditedOpening, "--to", EXTRACT_FILE);
+  await writeExtract("--log", BACKUP_FILE, "--to", EXTRACT_FILE);
 });
 
 /**
@@ -121,8 +126,8 @@ test("extracts from the CLI and the API contain no secret, staff key or record o
     "the search must find every forbidden value in a full backup",
   );
 
-  await assertSucceeds("audit", "extract", "--log", service.dir, "--opening", auditedOpening, "--to", "live.usher");
-  const response = await downloadExtract(auditedOpening);
+  await writeExtract("--log", service.dir, "--to", "live.usher");
+  const response = await downloadExtract(auditedOpening, { query: WITH_REFERENCES });
   assert.equal(response.headers.get("content-disposition"), `attachment; filename="${auditedOpening}.usher"`);
   writeFile("downloaded.usher", Buffer.from(await response.arrayBuffer()));
   for (const file of [EXTRACT_FILE, "live.usher", "downloaded.usher"]) {
@@ -133,18 +138,7 @@ test("extracts from the CLI and the API contain no secret, staff key or record o
 });
 
 test("audit reports, explanations and exports are byte-identical for an extract and the full log", async () => {
-  await assertSucceeds(
-    "audit",
-    "extract",
-    "--log",
-    BACKUP_FILE,
-    "--opening",
-    auditedOpening,
-    "--as-of",
-    bookingAsOf,
-    "--to",
-    "early.usher",
-  );
+  await writeExtract("--log", BACKUP_FILE, "--as-of", bookingAsOf, "--to", "early.usher");
   const report = async (log, ...extraArgs) => {
     const json = await assertSucceeds(
       "audit",
@@ -195,18 +189,7 @@ test("a receipt issued later verifies against a complete extract and fails again
     [lastAsOf, 0],
     [bookingAsOf, 1],
   ]) {
-    await assertSucceeds(
-      "audit",
-      "extract",
-      "--log",
-      service.dir,
-      "--opening",
-      auditedOpening,
-      "--as-of",
-      endAsOf,
-      "--to",
-      "ended.usher",
-    );
+    await writeExtract("--log", service.dir, "--as-of", endAsOf, "--to", "ended.usher");
     assert.equal((await runCli("audit", "receipt", "later.txt", "--log", "ended.usher")).code, code, endAsOf);
   }
 });
@@ -299,10 +282,45 @@ test("downloading an extract requires an operator key that covers the opening", 
     [otherOpening, restrictedKey, 200],
     ["nothing", OPERATOR_KEY, 404],
   ]) {
-    const response = await downloadExtract(opening, key);
+    const response = await downloadExtract(opening, { key, query: WITH_REFERENCES });
     await response.arrayBuffer();
     assert.equal(response.status, status, `wrong status for ${opening} with key ${key}`);
   }
+});
+
+test("an extract is refused from the first booking until the last showing has ended", async () => {
+  const opening = await service.schedule({ opensInS: 0 });
+  const command = ["audit", "extract", "--log", service.dir, "--opening", opening, "--to"];
+  async function assertMade(file) {
+    await assertSucceeds(...command, file);
+    const response = await downloadExtract(opening);
+    assert.equal(response.status, 200, await response.text());
+  }
+  await assertMade("unsold.usher");
+
+  const { asOf: beforeBooking } = await joinQueue(service, opening);
+  await joinAndBook(service, opening, ["G6"]);
+  await assertFails(2, /admit guests until .*--include-valid-references/, ...command, "refused.usher");
+  assert.ok(!existsSync(join(workDir, "refused.usher")));
+  const refused = await downloadExtract(opening);
+  assert.deepEqual([refused.status, (await refused.json()).field], [422, "include_valid_references"]);
+  await assertSucceeds(...command, "draw.usher", "--as-of", beforeBooking);
+
+  const hoursAgo = (hours) => new Date(Date.now() - hours * 3_600_000).toISOString();
+  await service.operate("PATCH", `${opening}/showings/evening`, { starts_at: hoursAgo(3), ends_at: hoursAgo(1) });
+  await assertMade("over.usher");
+});
+
+test("the console asks before it saves an extract whose references admit guests", async () => {
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { opening: auditedOpening, screen: "report" });
+  await page.click("[name=extract]");
+  await waitForText(page, "dialog[open]", "can get in instead of a guest");
+  await assertAccessible(page, "report-extract-question");
+
+  const [download] = await Promise.all([page.waitForEvent("download"), page.click("dialog[open] [value=yes]")]);
+  await assertSucceeds("audit", "check", "--log", await download.path());
+  await closeContexts(context);
 });
 
 test("an extract larger than one response chunk downloads completely", async () => {

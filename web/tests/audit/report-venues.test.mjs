@@ -65,7 +65,7 @@ function countRowsOfMaps() {
 test("an extract keeps the venue that a fan waits for", async () => {
   const extract = join(workDir, "extract.usher");
   const json = join(workDir, "report.json");
-  await runAudit("extract", "--log", service.dir, "--to", extract);
+  await runAudit("extract", "--log", service.dir, "--to", extract, "--include-valid-references");
   await runAudit("report", "--log", extract, "--json", json);
 
   const first = JSON.parse(readFileSync(json, "utf8")).venues.find(({ venue }) => venue !== null);

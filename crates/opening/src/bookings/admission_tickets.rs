@@ -24,6 +24,10 @@ pub struct AdmissionTicket {
 }
 
 impl Bookings {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.by_id.is_empty()
+    }
+
     /// The bookings that were made with a queue ticket, including cancelled ones.
     pub(crate) fn made_with(&self, ticket: Ticket) -> &[BookingId] {
         self.by_ticket.get(&ticket).map_or(&[], Vec::as_slice)

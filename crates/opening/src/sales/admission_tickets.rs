@@ -1,6 +1,8 @@
 //! Reads the admission tickets of bookings, for their owners and for doors.
 
+use usher_events::halls::ASSUMED_LENGTH_MS;
 use usher_events::ids::{Actor, BookingId, Hash};
+use usher_events::time::Timestamp;
 use usher_events::venues::VenueAccess;
 
 use crate::command::Resource;
@@ -39,6 +41,15 @@ impl Opening {
             }
             (found, _) => found,
         }
+    }
+
+    /// Whether the opening has bookings, and a showing that has not ended. Their references may then admit guests.
+    pub fn has_valid_references(&self, now: Timestamp) -> bool {
+        let mut ends = self.inventory.all_showings().map(|showing| {
+            showing.ends_at.unwrap_or(Timestamp(showing.starts_at.0.saturating_add(ASSUMED_LENGTH_MS)))
+        });
+
+        !self.bookings.is_empty() && ends.any(|end| now < end)
     }
 
     /// The admission tickets from all visits of `subject`, earliest showing first.

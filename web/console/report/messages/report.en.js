@@ -9,6 +9,11 @@ export const en = {
   extractNote:
     "This opening's log, without private keys or other openings. Anyone can check it with usher audit. It includes payment references and the reasons that staff typed, so give it only to people who may see those.",
   downloadExtract: "Download extract",
+  validReferencesTitle: "Download before the last showing has ended?",
+  validReferencesRisk: "The extract has every booking reference. Whoever reads it can get in instead of a guest.",
+  validReferencesAdvice: "For somebody outside your organisation, download it after the last showing.",
+  downloadLater: "Not now",
+  downloadAnyway: "Download anyway",
 
   refusedSeatsTaken: "Seat just taken",
   refusedSeatRule: "Against a seating rule",

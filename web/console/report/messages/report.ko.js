@@ -9,6 +9,11 @@ export const ko = {
   extractNote:
     "비밀 키와 다른 오픈을 뺀 이 오픈의 기록입니다. 누구나 usher audit으로 검증할 수 있습니다. 결제 번호와 직원이 쓴 사유가 들어 있으니 봐도 되는 사람에게만 전달하세요.",
   downloadExtract: "발췌본 내려받기",
+  validReferencesTitle: "마지막 회차가 끝나기 전에 내려받을까요?",
+  validReferencesRisk: "발췌본에는 모든 예매 번호가 들어 있습니다. 이를 본 사람은 관객 대신 입장할 수 있습니다.",
+  validReferencesAdvice: "외부인에게 전달하려면 마지막 회차가 끝난 뒤에 내려받으세요.",
+  downloadLater: "나중에",
+  downloadAnyway: "그래도 내려받기",
 
   refusedSeatsTaken: "방금 팔린 좌석",
   refusedSeatRule: "좌석 규칙에 어긋남",
