@@ -77,7 +77,7 @@ pub struct Explainer<'a> {
 impl<'a> Explainer<'a> {
     /// Returns an explainer that writes in `language`.
     pub fn in_language(&self, language: Language) -> LocalizedExplainer<'a> {
-        LocalizedExplainer { history: self.history, clock: self.clock, language }
+        LocalizedExplainer { history: self.history, clock: self.clock, language, includes_reasons: false }
     }
 
     /// Explains a ticket in English. See [`LocalizedExplainer::ticket`].
@@ -102,9 +102,15 @@ pub struct LocalizedExplainer<'a> {
     history: &'a History,
     clock: &'a TimeFormatter,
     language: Language,
+    includes_reasons: bool,
 }
 
 impl LocalizedExplainer<'_> {
+    /// Sets whether to quote the reasons that staff typed. They can name other people, so the default is not to.
+    pub fn including_reasons(self, includes_reasons: bool) -> Self {
+        Self { includes_reasons, ..self }
+    }
+
     fn opening_id(&self) -> &str {
         self.history.opening.as_ref().map_or("", |opening| opening.as_str())
     }
@@ -140,9 +146,15 @@ impl LocalizedExplainer<'_> {
 
     /// Appends to a sentence the reason that the actor gave for the action, if any.
     fn with_reason(&self, says: String, actor: &str) -> String {
-        let reason =
-            ActorHeader::parse(actor).reason.map(|reason| say!(self.language, "why-reason", reason = reason));
-        join_sentences([Some(says), reason])
+        join_sentences([Some(says), ActorHeader::parse(actor).reason.map(|reason| self.state_reason(reason))])
+    }
+
+    fn state_reason(&self, reason: &str) -> String {
+        if self.includes_reasons {
+            say!(self.language, "why-reason", reason = reason)
+        } else {
+            say!(self.language, "why-reason-omitted")
+        }
     }
 
     fn event_at(&self, when: EventTime) -> Option<&OpeningEvent> {

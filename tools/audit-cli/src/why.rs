@@ -23,6 +23,9 @@ pub struct Options {
     /// Output language.
     #[arg(long, value_enum, default_value = "en")]
     lang: Lang,
+    /// Quote the reasons that staff typed, which can contain names.
+    #[arg(long)]
+    include_reasons: bool,
 }
 
 #[derive(Debug, Args)]
@@ -40,12 +43,13 @@ struct ExplainTarget {
 }
 
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
-    let Options { of, what, at, lang } = options;
+    let Options { of, what, at, lang, include_reasons } = options;
     let language = lang.into();
     let (history, _) = reading::read_opening_history(config, &of).await?;
     let clock = &of.clock(&history);
     let at = at.map(|at| clock.parse(&at, history.began_at())).transpose().map_err(AuditError::Asked)?;
-    let explainer = Explainer { history: &history, clock }.in_language(language);
+    let explainer =
+        Explainer { history: &history, clock }.in_language(language).including_reasons(include_reasons);
     let explanation = match (&what.ticket, &what.seat, &what.booking) {
         (Some(ticket), ..) => explainer.ticket(ticket),
         (_, Some(seat), _) => explainer.seat(seat, at),

@@ -22,6 +22,7 @@ why-visitor = the visitor
 ## Shared
 
 why-reason = Reason: “{ $reason }”.
+why-reason-omitted = The reason is omitted.
 why-milliseconds = { $ms } ms
 
 ## The queue

@@ -22,6 +22,7 @@ why-visitor = 방문자
 ## Shared
 
 why-reason = 사유: “{ $reason }”.
+why-reason-omitted = 사유는 생략했습니다.
 why-milliseconds = { $ms }밀리초
 
 ## The queue

@@ -57,7 +57,7 @@ impl LocalizedExplainer<'_> {
             let blocked = |reason: &str| {
                 let id = if is_seat_service(act) { "why-out-of-service" } else { "why-blocked" };
                 let text = say!(self.language, id, actor = self.actor_name(&act.actor));
-                join_sentences([Some(text), Some(say!(self.language, "why-reason", reason = reason))])
+                join_sentences([Some(text), Some(self.state_reason(reason))])
             };
 
             if let Event::SeatsBlocked(event) = &*act.event
@@ -131,7 +131,7 @@ impl LocalizedExplainer<'_> {
     fn plan_restriction(&self, showing: &Showing, seat: &SeatId, when: EventTime) -> Option<String> {
         let details = &self.history.halls.hall(&showing.plan)?.plan.as_ref()?.details;
         if let Some(reason) = details.blocked.get(seat) {
-            let reason = say!(self.language, "why-reason", reason = reason.as_str());
+            let reason = self.state_reason(reason);
             Some(join_sentences([Some(say!(self.language, "why-plan-blocked")), Some(reason)]))
         } else if let Some(opens_at) = details.opens_at.get(seat) {
             Some(say!(self.language, "why-plan-later", time = self.format_time(opens_at.0, when.at)))

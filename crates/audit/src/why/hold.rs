@@ -112,7 +112,7 @@ impl LocalizedExplainer<'_> {
         });
         Some(join_sentences([
             Some(say!(self.language, "why-removed", actor = self.actor_name(&act.actor))),
-            Some(say!(self.language, "why-reason", reason = event.reason.as_str())),
+            Some(self.state_reason(&event.reason)),
             source,
         ]))
     }

@@ -83,7 +83,8 @@ impl Scenario {
     /// Returns the explanations of both tickets, and of seat A1 with its state at 20:00:30.
     fn explanations(&self, language: Language) -> [String; 3] {
         let (history, clock) = (valid_history(&self.sale.log), TimeFormatter::new("Asia/Seoul").unwrap());
-        let why = Explainer { history: &history, clock: &clock }.in_language(language);
+        let why =
+            Explainer { history: &history, clock: &clock }.in_language(language).including_reasons(true);
         [
             why.ticket(&self.first_ticket),
             why.ticket(&self.second_ticket),

@@ -312,7 +312,8 @@ fn the_report_shows_a_disabled_setting_and_escapes_group_names() {
 #[test]
 fn explains_removed_and_waitlisted_tickets() {
     let (history, clock) = (valid_history(&protected_sale_log()), TimeFormatter::new("Asia/Seoul").unwrap());
-    let explainer = Explainer { history: &history, clock: &clock };
+    let explainer =
+        Explainer { history: &history, clock: &clock }.in_language(Language::English).including_reasons(true);
     let explanations =
         [explainer.ticket(&ticket(4)), explainer.ticket(&ticket(7)), explainer.seat("A3", None)];
     insta::assert_snapshot!(explanations.map(|explanation| explanation.unwrap().text(&clock, 0)).join("\n"));

@@ -1,7 +1,7 @@
 //! Tests of how the report words staff actions.
 
 use serde_json::json;
-use usher_audit::formatting::TimeFormatter;
+use usher_audit::formatting::{Language, TimeFormatter};
 use usher_audit::why::Explainer;
 use usher_events::ids::Actor;
 use usher_opening::Command;
@@ -44,7 +44,9 @@ fn a_move_that_blocks_only_some_seats_names_them_and_frees_the_others() {
     assert_contains_all(&korean, &["판매를 중지한 좌석: A2"]);
 
     let history = valid_history(&sale.log);
-    let explainer = Explainer { history: &history, clock: &TimeFormatter::default() };
+    let clock = TimeFormatter::default();
+    let explainer =
+        Explainer { history: &history, clock: &clock }.in_language(Language::English).including_reasons(true);
     let is_blocked =
         |seat| explainer.seat(seat, None).unwrap().told.iter().any(|it| it.says.contains("broken"));
     assert_eq!(["A1", "A2"].map(is_blocked), [false, true]);

@@ -46,7 +46,8 @@ fn outputs(name: &str) -> Vec<String> {
     let clock = TimeFormatter::default();
 
     let explanations = [Language::English, Language::Korean].into_iter().flat_map(|language| {
-        let why = Explainer { history: &history, clock: &clock }.in_language(language);
+        let why =
+            Explainer { history: &history, clock: &clock }.in_language(language).including_reasons(true);
         [why.ticket(&ticket), why.seat("A1", None), why.seat("A2", None), why.booking("p-1")]
     });
     explanations.map(|found| found.unwrap().text(&clock, 0)).chain(reports(&sale.log)).collect()
@@ -89,4 +90,33 @@ fn the_reports_json_keeps_the_exact_text() {
 
     assert_eq!(figures["removals"][0]["reason"], FORGED_STEP);
     assert!(figures["till"].to_string().contains(&json!(FORGED_STEP).to_string()), "{figures}");
+}
+
+#[test]
+fn an_explanation_quotes_typed_reasons_only_on_request() {
+    let mut sale = ScriptedSale::new(json!({}));
+    let reason = "Kim Minji's camera".to_owned();
+    let block =
+        Command::BlockSeats { showing: evening_showing(), seats: seats("A2"), reason: reason.clone() };
+    sale.submit(staff(), block);
+    sale.advance_to(1);
+    let ticket = sale.join(1);
+    sale.submit(staff(), Command::Remove { ticket, reason: reason.clone() });
+
+    let history = valid_history(&sale.log);
+    let clock = TimeFormatter::default();
+    for (language, omission) in [(Language::English, "The reason is omitted."), (Language::Korean, "생략")]
+    {
+        let why = Explainer { history: &history, clock: &clock }.in_language(language);
+        for (why, is_quoted) in [(why, false), (why.including_reasons(true), true)] {
+            for explanation in [why.ticket(&ticket), why.seat("A2", None)] {
+                let text = explanation.unwrap().text(&clock, 0);
+                assert_eq!(
+                    [text.contains(&reason), text.contains(omission)],
+                    [is_quoted, !is_quoted],
+                    "{text}"
+                );
+            }
+        }
+    }
 }
