@@ -14,7 +14,7 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::record::{DecodeError, Offset, Record, StoredRecord};
 
-pub use self::other_openings::{NameSearch, RivalSales, RivalSearch};
+pub use self::other_openings::{ExchangeComparison, NameSearch, RivalSales, RivalSearch};
 use self::prefetch::PreparedRecord;
 use crate::evidence::Evidence;
 use crate::published_heads::{ChainHead, PublishedHeads};

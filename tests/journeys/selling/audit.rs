@@ -216,22 +216,51 @@ async fn audit_watch_reports_a_rule_violation_in_metrics_logs_and_exit_code() {
     assert!(code == 1 && printed.starts_with("A RULE WAS BROKEN"), "{printed}");
 }
 
-/// Copies a log as if a faulty writer had put the opening `guest` into the hall of `host`. The hash chain stays intact.
-fn write_log_with_one_hall(from: &Path, to: &Path, host: &str, guest: &str) {
+/// Copies a log as if a faulty writer had written `forged` for `text` in the opening `guest`. The hash chain stays intact.
+fn write_forged_log(from: &Path, to: &Path, guest: &str, [text, forged]: [&str; 2]) {
     let mut frames = Frames::open(from).unwrap();
     let log = EmbeddedLog::open_partial(to, 4).unwrap();
     let mut head = Hash::default();
     while let Some(Appended { partition, mut records }) = frames.next_append().unwrap() {
         for record in records.iter_mut().map(|stored| &mut stored.record) {
             let Some(opening) = record.key.as_ref().filter(|key| key.as_str() == guest) else { continue };
-            let text = String::from_utf8(record.value.to_vec()).unwrap();
-            record.value =
-                text.replace(&format!("Hall of {guest}"), &format!("Hall of {host}")).into_bytes().into();
+            let value = String::from_utf8(record.value.to_vec()).unwrap();
+            record.value = value.replace(text, forged).into_bytes().into();
             head = chain(&head, opening, &record.value, &record.headers);
             record.headers.chain = head;
         }
         log.restore(&[Appended { partition, records }]).unwrap();
     }
+}
+
+/// Schedules `host`, an opening in another partition, and `other`. Each has a hall of its own.
+async fn schedule_three_openings(usher: &Process) -> [ApiClient; 3] {
+    let partition = |name: &str| partition_of(&name.parse().unwrap(), 4);
+    let guest =
+        (0..).map(|nth| format!("guest-{nth}")).find(|it| partition(it) != partition("host")).unwrap();
+    let openings = ["host", &guest, "other"].map(|name| ApiClient::new(vec![usher.url()], usher.url(), name));
+    for api in &openings {
+        api.schedule_in(600, 2, 10).await;
+    }
+    openings
+}
+
+async fn put_as_operator(api: &ApiClient, path: &str, body: Value) {
+    let response = api.command(Method::PUT, path, OPERATOR_KEY, Some(body)).await;
+    assert_eq!(response.status, 201, "{response:?}");
+}
+
+async fn hold_s1(api: &ApiClient) -> Uuid {
+    let hold = Uuid::new_v4();
+    put_as_operator(api, &format!("/holds/{hold}"), json!({"showing": "evening", "seats": ["S1"]})).await;
+    hold
+}
+
+async fn sell_s1(api: &ApiClient) -> Uuid {
+    let booking = Uuid::new_v4();
+    let body = json!({"hold": hold_s1(api).await, "payment_reference": "cash"});
+    put_as_operator(api, &format!("/bookings/{booking}"), body).await;
+    booking
 }
 
 #[tokio::test]
@@ -241,27 +270,21 @@ async fn a_seat_sold_by_openings_of_two_partitions_fails_check_watch_and_both_re
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
 
-    let partition = |name: &str| partition_of(&name.parse().unwrap(), 4);
-    let guest =
-        (0..).map(|nth| format!("guest-{nth}")).find(|it| partition(it) != partition("host")).unwrap();
-    let openings = ["host", &guest, "other"].map(|name| ApiClient::new(vec![usher.url()], usher.url(), name));
+    let openings = schedule_three_openings(&usher).await;
+    let guest = openings[1].opening.clone();
     for api in &openings {
-        api.schedule_in(600, 2, 10).await;
-    }
-    for api in &openings {
-        let hold = Uuid::new_v4();
-        for (path, body) in [
-            (format!("/holds/{hold}"), json!({"showing": "evening", "seats": ["S1"]})),
-            (format!("/bookings/{}", Uuid::new_v4()), json!({"hold": hold, "payment_reference": "cash"})),
-        ] {
-            assert_eq!(api.command(Method::PUT, &path, OPERATOR_KEY, Some(body)).await.status, 201);
-        }
+        sell_s1(api).await;
     }
     usher.stop().await;
     assert_eq!(run_audit(dir.path(), "check --strict").await.0, 0);
 
     let log = dir.path().join("one-hall.usher");
-    write_log_with_one_hall(&dir.path().join("log.usher"), &log, "host", &guest);
+    write_forged_log(
+        &dir.path().join("log.usher"),
+        &log,
+        &guest,
+        [&format!("Hall of {guest}"), "Hall of host"],
+    );
     let finding = format!("seat S1 was booked in both host/evening and {guest}/evening");
     for words in ["check", "check --opening host"] {
         let (code, printed) = run_audit(&log, words).await;
@@ -282,4 +305,64 @@ async fn a_seat_sold_by_openings_of_two_partitions_fails_check_watch_and_both_re
     watching.logged(&finding).await;
     watching.signal("TERM");
     assert_eq!(watching.exited().await, Some(1), "{}", watching.output());
+}
+
+#[tokio::test]
+async fn watch_reports_a_seat_that_was_booked_in_two_showings_with_one_external_id() {
+    let _permit = machine::light_permit().await;
+    let dir = tempfile::tempdir().unwrap();
+    let mut usher = Process::start(&["serve"], &environment(&dir));
+    usher.ready().await;
+
+    let [host, guest, other] = schedule_three_openings(&usher).await;
+    for (api, id) in [(&other, "performance-2"), (&host, "performance-1"), (&guest, "performance-1")] {
+        let body = Some(json!({"external_id": id}));
+        let changed = api.command(Method::PATCH, "/showings/evening", OPERATOR_KEY, body).await;
+        assert_eq!(changed.status, 200, "{changed:?}");
+        sell_s1(api).await;
+    }
+    usher.stop().await;
+
+    let mut watching =
+        Process::start(&["audit", "watch", "--log", &dir.path().display().to_string()], &environment(&dir));
+    watching.logged(&format!("seat S1 was booked in both host/evening and {}/evening", guest.opening)).await;
+    let metrics = reqwest::get(format!("{}/metrics", watching.url())).await.unwrap().text().await.unwrap();
+    assert!(metrics.contains("usher_rules_broken_total{rule=\"seats\"} 1\n"), "{metrics}");
+
+    watching.signal("TERM");
+    assert_eq!(watching.exited().await, Some(1), "{}", watching.output());
+}
+
+#[tokio::test]
+async fn an_exchange_on_which_two_openings_disagree_fails_the_check_and_the_report_of_each() {
+    let _permit = machine::light_permit().await;
+    let dir = tempfile::tempdir().unwrap();
+    let mut usher = Process::start(&["serve"], &environment(&dir));
+    usher.ready().await;
+
+    let [host, guest, _] = schedule_three_openings(&usher).await;
+    let path = format!("/bookings/{}/exchanges/{}", sell_s1(&host).await, Uuid::new_v4());
+    let body =
+        json!({"opening": guest.opening, "hold": hold_s1(&guest).await, "payment_reference": "till-1"});
+    put_as_operator(&host, &path, body).await;
+    usher.stop().await;
+
+    let honest = dir.path().join("log.usher");
+    let forged = dir.path().join("forged.usher");
+    write_forged_log(&honest, &forged, &guest.opening, ["till-1", "till-2"]);
+
+    for (log, opening, expected) in [
+        (&honest, "host", 0),
+        (&honest, guest.opening.as_str(), 0),
+        (&forged, "host", 1),
+        (&forged, guest.opening.as_str(), 1),
+        (&forged, "other", 0),
+    ] {
+        let (code, printed) = run_audit(log, &format!("check --opening {opening}")).await;
+        assert_eq!(code, expected, "{opening}: {printed}");
+        assert_eq!(printed.contains("than it started with"), expected == 1, "{opening}: {printed}");
+
+        let (code, printed) = run_audit(log, &format!("report --opening {opening} --json -")).await;
+        assert_eq!(code, expected, "{opening}: {printed}");
+    }
 }

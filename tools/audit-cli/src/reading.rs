@@ -7,7 +7,7 @@ use indicatif::{ProgressBar, ProgressStyle};
 use tracing::warn;
 use usher_audit::history::History;
 use usher_audit::published_heads::ChainHead;
-use usher_audit::validation::{LogValidator, RecordClass, RivalSearch};
+use usher_audit::validation::{ExchangeComparison, LogValidator, RecordClass, RivalSearch};
 use usher_backup::extract::{Extract, Header, Trailer};
 use usher_backup::logs::{Location, LogStorage, RecordReader};
 use usher_config::Config;
@@ -277,7 +277,8 @@ pub(super) async fn read(
     reader.finish()
 }
 
-/// Completes the audit of a single opening: finds its seats that another opening has sold as well.
+/// Completes the audit of a single opening: finds its seats that another opening has sold as well, and its exchanges
+/// that another opening contradicts.
 pub(super) async fn compare_with_other_openings(
     config: &Config,
     source: &LogOptions,
@@ -285,7 +286,14 @@ pub(super) async fn compare_with_other_openings(
 ) -> Result<(), AuditError> {
     if open_if_extract(config, source)?.is_none() {
         let mut search = RivalSearch::default();
-        for_each_batch(config, source, |partition, records| search.read(audit, partition, records)).await?;
+        let mut exchanges = ExchangeComparison::new(audit);
+        for_each_batch(config, source, |partition, records| {
+            search.read(audit, partition, records);
+            exchanges.read(audit, partition, records);
+        })
+        .await?;
+        exchanges.finish(audit);
+
         if let Some(mut sales) = search.finish() {
             for_each_batch(config, source, |partition, records| sales.read(audit, partition, records))
                 .await?;

@@ -1,6 +1,6 @@
 //! `usher audit watch`: checks every rule continuously during a sale.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
@@ -10,9 +10,10 @@ use clap::Args;
 use tracing::{error, info, warn};
 use usher_audit::formatting::api_name;
 use usher_audit::published_heads::ChainHead;
-use usher_audit::rule_checker::Rule;
+use usher_audit::rule_checker::{DoubleBooking, Rule, RuleChecker, ShowingRef};
 use usher_audit::validation::LogValidator;
 use usher_config::Config;
+use usher_events::ids::SeatId;
 use usher_http::server::{ApiGate, Readiness};
 use usher_runtime::listener::ServerLayers;
 use usher_runtime::shutdown::Shutdown;
@@ -28,6 +29,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 const RETRY_DELAY: Duration = Duration::from_secs(5);
 /// Maximum number of violations that are logged individually. All are counted in the metrics.
 const MAX_LOGGED_VIOLATIONS: u64 = 100;
+/// A search for duplicate showings covers every opening, so the next one waits this many times as long as it took.
+const PAUSE_TO_SEARCH_RATIO: u32 = 50;
 
 #[derive(Debug, Args)]
 pub struct Options {
@@ -125,6 +128,48 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     Ok(if follower.has_violations { EXIT_VIOLATION.into() } else { ExitCode::SUCCESS })
 }
 
+/// Finds seats that were booked in two showings with one external id. They count as violations of the rule `seats`.
+#[derive(Default)]
+struct DuplicateSearch {
+    next_search_at: Option<Instant>,
+    /// What the last search found. Only a second finding counts, because the cancellation that separates two bookings may
+    /// be in a partition that was read a moment too early.
+    suspected: BTreeSet<(SeatId, [ShowingRef; 2])>,
+    reported: BTreeSet<(SeatId, [ShowingRef; 2])>,
+}
+
+impl DuplicateSearch {
+    /// Logs and counts new double bookings. Call this only when the whole log has been read.
+    fn report_if_due(&mut self, checker: &RuleChecker) {
+        let started = Instant::now();
+        if self.next_search_at.is_some_and(|due| started < due) {
+            return;
+        }
+
+        let suspected = std::mem::take(&mut self.suspected);
+        let found = checker.duplicates().into_iter().flat_map(|duplicate| duplicate.double_bookings);
+        for DoubleBooking { seat, showings, .. } in found {
+            let finding = (seat, showings);
+            if suspected.contains(&finding) && self.reported.insert(finding.clone()) {
+                self.report(&finding);
+            }
+            self.suspected.insert(finding);
+        }
+
+        self.next_search_at = Some(started + started.elapsed() * PAUSE_TO_SEARCH_RATIO);
+    }
+
+    fn report(&self, (seat, [first, second]): &(SeatId, [ShowingRef; 2])) {
+        let rule = api_name(&Rule::Seats);
+        metrics::record_rule_violations(rule.clone(), 1);
+        if self.reported.len() as u64 <= MAX_LOGGED_VIOLATIONS {
+            let what =
+                format!("seat {seat} was booked in both {first} and {second}, which share an external id");
+            error!(opening = %second.opening, rule, what, "A RULE WAS BROKEN: `usher audit check` lists the seats");
+        }
+    }
+}
+
 /// Follows a log, validating new records as they arrive.
 struct LogFollower<'a> {
     config: &'a Config,
@@ -132,6 +177,7 @@ struct LogFollower<'a> {
     reader: LogReader,
     /// Number of violations already reported, by rule.
     reported_violation_counts: BTreeMap<Rule, u64>,
+    duplicates: DuplicateSearch,
     has_violations: bool,
 }
 
@@ -149,6 +195,7 @@ impl<'a> LogFollower<'a> {
             source,
             reader: opened,
             reported_violation_counts: BTreeMap::new(),
+            duplicates: DuplicateSearch::default(),
             has_violations: false,
         })
     }
@@ -167,8 +214,10 @@ impl<'a> LogFollower<'a> {
             // Every published hash chain head predates this read, so a head that the read did not reach is
             // missing from the log.
             self.reader.validator.finish();
+            self.duplicates.report_if_due(&self.reader.validator.referee);
         }
-        self.has_violations |= self.reader.validator.referee.violation_count() > 0;
+        self.has_violations |=
+            self.reader.validator.referee.violation_count() > 0 || !self.duplicates.reported.is_empty();
         let (read, all) = self.reader.progress();
         metrics::set_audit_lag(all.saturating_sub(read));
         report_new_violations(&self.reader, &mut self.reported_violation_counts);

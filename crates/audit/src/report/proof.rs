@@ -30,6 +30,7 @@ impl ReportPage<'_> {
     fn concerns_other_openings(&self) -> bool {
         self.report.judge.referee.violations().iter().any(|violation| {
             matches!(&violation.broken, ViolationKind::SeatSoldTwice { first, second, .. } if first.opening != second.opening)
+                || matches!(violation.broken, ViolationKind::Exchange { .. })
         })
     }
 

@@ -18,7 +18,7 @@ use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
 use usher_log::record::Offset;
 
-use super::{MAX_CLOCK_SKEW_S, RecordedEvent, TrackedOpening, Violation, ViolationKind};
+use super::{MAX_CLOCK_SKEW_S, RecordedEvent, RuleChecker, TrackedOpening, Violation, ViolationKind};
 
 type Openings = HashMap<OpeningId, Box<TrackedOpening>>;
 
@@ -108,6 +108,8 @@ struct Steps {
     started: Option<Terms>,
     booked: Option<Terms>,
     is_undone: bool,
+    /// The record of the step that was read last.
+    last_offset: Offset,
 }
 
 /// A step that came without the step before it, which is in the other opening.
@@ -165,6 +167,9 @@ impl ExchangeSteps {
             setup_events!() | queue_events!() | sale_events!() | writer_events!() => return None,
         };
 
+        if let Some(steps) = self.by_id.get_mut(&id) {
+            steps.last_offset = recorded.offset;
+        }
         mismatch.map(|mismatch| id.violation(mismatch))
     }
 
@@ -249,6 +254,27 @@ impl ExchangeSteps {
             !is_missing
         });
         violations
+    }
+}
+
+impl RuleChecker {
+    /// Returns the openings at both ends of the exchanges that have been read.
+    pub(crate) fn exchanging_openings(&self) -> impl Iterator<Item = &OpeningId> {
+        self.exchange_steps.by_id.keys().flat_map(|id| [&id.old.opening, &id.new.opening])
+    }
+
+    /// Takes over what `both_ends` found wrong with the exchanges of `opening`, the only one that this checker has read.
+    pub(crate) fn adopt_exchange_violations(&mut self, opening: &OpeningId, both_ends: &Self) {
+        for Violation { broken, .. } in both_ends.violations() {
+            let ViolationKind::Exchange { old, new, .. } = broken else { continue };
+            let id = ExchangeId { old: old.clone(), new: new.clone() };
+
+            if let Some(offset) = self.exchange_steps.by_id.get(&id).map(|steps| steps.last_offset)
+                && self.violations.iter().all(|known| known.broken != *broken)
+            {
+                self.record_violation(offset, opening, broken.clone());
+            }
+        }
     }
 }
 

@@ -1,4 +1,5 @@
-//! Reads what concerns an opening in the others, which may be in any partition: their sales in its halls, and names.
+//! Reads what concerns an opening in the others, which may be in any partition: their sales in its halls, the other
+//! ends of its exchanges, and names.
 //!
 //! For the sales, the log is read twice more, so that memory does not grow with it: once to find the openings that have a showing at
 //! the same place and time, and, if there are any, once for their bookings. Their own rules are not checked.
@@ -16,7 +17,7 @@ use usher_log::Partition;
 use usher_log::record::{Offset, Record, StoredRecord};
 
 use super::{FencingState, FencingVerdict, LogValidator};
-use crate::rule_checker::{HallNames, RecordedEvent, is_before_minor};
+use crate::rule_checker::{HallNames, RecordedEvent, RuleChecker, is_before_minor};
 
 /// How nearly all records begin. None of these has a plan or a showing, so searches do not decode them.
 const BULK_PREFIXES: [&str; 6] = [
@@ -38,8 +39,20 @@ fn decode_unless_bulk(record: &Record) -> Option<(&OpeningId, Arc<Event>)> {
 struct Pass(HashMap<Partition, FencingState>);
 
 impl Pass {
-    /// Returns the takeovers and valid records, except the audited opening's. Its partition ends where the audit did.
+    /// Returns the takeovers and valid records, except the audited opening's.
     fn others<'a>(
+        &mut self,
+        audit: &LogValidator,
+        partition: Partition,
+        records: &'a [StoredRecord],
+    ) -> Vec<&'a StoredRecord> {
+        let mut valid = self.valid(audit, partition, records);
+        valid.retain(|stored| stored.record.key != audit.only_opening);
+        valid
+    }
+
+    /// Returns the takeovers and valid records. The audited opening's partition ends where the audit did.
+    fn valid<'a>(
         &mut self,
         audit: &LogValidator,
         partition: Partition,
@@ -50,7 +63,6 @@ impl Pass {
         let counts = |stored: &&StoredRecord| {
             fencing.classify(stored.offset, &stored.record) != FencingVerdict::Void
                 && end.is_none_or(|end| stored.offset < end)
-                && stored.record.key != audit.only_opening
                 && !audit.excluded_records.contains(&(partition, stored.offset))
         };
         records.iter().filter(counts).collect()
@@ -120,6 +132,57 @@ impl RivalSales {
                 self.of_earlier_release.remove(&partition);
                 self.of_earlier_release.extend(is_before_minor(&claim.version, 10).then_some(partition));
             }
+        }
+    }
+}
+
+/// Compares the audited opening's exchanges with the openings at their other ends.
+#[derive(Debug)]
+pub struct ExchangeComparison {
+    pass: Pass,
+    openings: HashSet<OpeningId>,
+    /// Checks all of `openings` together. Only its findings about the exchanges are used.
+    checker: RuleChecker,
+}
+
+impl ExchangeComparison {
+    /// `audit` has read the whole opening.
+    pub fn new(audit: &LogValidator) -> Self {
+        let openings = audit.referee.exchanging_openings().cloned().collect();
+        Self { pass: Pass::default(), openings, checker: RuleChecker::default() }
+    }
+
+    /// Reads the next records of a partition.
+    pub fn read(&mut self, audit: &LogValidator, partition: Partition, records: &[StoredRecord]) {
+        if self.openings.is_empty() {
+            return;
+        }
+
+        let mut records = self.pass.valid(audit, partition, records);
+        records.retain(|stored| stored.record.key.as_ref().is_none_or(|key| self.openings.contains(key)));
+        for StoredRecord { offset, record, .. } in records {
+            let Ok(event) = record.event() else { continue };
+            if let Some(opening) = &record.key {
+                let actor = &record.headers.actor;
+                self.checker.check_event(RecordedEvent {
+                    partition,
+                    offset: *offset,
+                    opening,
+                    actor,
+                    event: &event,
+                });
+            } else if let Event::WriterClaimed(claim) = &*event {
+                self.checker.record_takeover(partition, claim.at);
+                self.checker.set_writer_version(partition, &claim.version);
+            }
+        }
+    }
+
+    /// Adds the exchanges on which the openings disagree to the audit's violations.
+    pub fn finish(mut self, audit: &mut LogValidator) {
+        self.checker.check_missing_exchange_steps();
+        if let Some(opening) = &audit.only_opening {
+            audit.referee.adopt_exchange_violations(opening, &self.checker);
         }
     }
 }
