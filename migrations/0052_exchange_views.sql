@@ -70,7 +70,8 @@ CROSS JOIN LATERAL (
                WHERE opening = shown.opening AND plan = shown.body ->> 'plan' AND hall_name ~ '\S'
            ), shown.body ->> 'plan') AS hall,
            shown.body ->> 'region' AS region, shown.body ->> 'external_id' AS external_id, shown.body ? 'cancelled' AS cancelled,
-           CASE WHEN shown.body ? 'cancelled' THEN 0 ELSE hall.seats - (hall.blocked + changed.off_sale - changed.withheld) END AS capacity,
+           CASE WHEN shown.body ? 'cancelled' THEN 0 WHEN shown.body ? 'sale_ended' THEN holds.held + guests.booked
+                ELSE hall.seats - (hall.blocked + changed.off_sale - changed.withheld) END AS capacity,
            hall.seats AS total_seats, hall.blocked + changed.off_sale - changed.withheld AS blocked, changed.withheld,
            hall.seats - hall.blocked - changed.off_sale - holds.held - guests.booked AS free, holds.held,
            guests.booked - guests.house_booked AS sold, guests.house_booked, guests.checked_in,
@@ -141,6 +142,8 @@ BEGIN
              'When staff took collected, or made the exchange that credited it; null if that is 0.'),
             (ARRAY['bookings_v1'], 'cancelled', 'How many of its seats were cancelled or exchanged.'),
             (ARRAY['holds_v2'], 'cancelled', 'How many of its seats were booked and then cancelled or exchanged.'),
+            (ARRAY['showings_v2'], 'capacity',
+             'The seats that can be occupied: total_seats less blocked, 0 if the showing is cancelled, or the held and booked seats with sale_ended.'),
             (ARRAY['sell_through_v1'], 'cancelled', 'Seats cancelled in this minute, or given up in an exchange.'),
             (ARRAY['refunds_v2'], 'payment_place',
              'Where the payment was made: venue or online. The refund is repaid there too, unless staff took it over.'),

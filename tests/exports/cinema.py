@@ -190,6 +190,7 @@ if __name__ == "__main__":
         # The writer logs its refusal counts when it stops, so export afterwards.
         with serving(Path(binary).resolve(), USHER_DATA__DIR=data):
             sell_all()
+        openings = [f"--opening={name}" for name in ("premiere", "encore", "preview", "rehearsal-1")]
         for name in formats:
-            flags = ["--log", data, "--all", "--time-zone", "Asia/Seoul", "--format", name, "--out", out]
+            flags = ["--log", data, *openings, "--time-zone", "Asia/Seoul", "--format", name, "--out", out]
             subprocess.run([binary, "export", *flags], check=True, stdout=subprocess.DEVNULL)

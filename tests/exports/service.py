@@ -51,7 +51,7 @@ def put(opening, path, body):
     return json.loads(send("PUT", f"/v1/openings/{opening}{path}", body))
 
 
-def sell(name, opens_in=timedelta()):
+def sell(name, opens_in=timedelta(), rehearsal=False):
     """Creates an opening, books each seat at the box office, and returns the last position in the log."""
     now = datetime.now(UTC)
     row = {"row_number": "3", "seats": [{"seat_guid": seat, "category": "Stalls"} for seat in REFERENCES]}
@@ -59,6 +59,7 @@ def sell(name, opens_in=timedelta()):
     hall = {"name": f"Hall of {name}", "categories": [{"name": "Stalls"}], "zones": [{"rows": [row]}]}
     opening = {
         "title": "Gala",
+        "rehearsal": rehearsal,
         "opens_at": (now + opens_in).isoformat(),
         "closes_at": tomorrow,
         "policy": {"capacity": 10},

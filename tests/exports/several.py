@@ -35,10 +35,12 @@ def combined_rows(names):
 with serving(sys.argv[1], USHER_LOG__PARTITIONS="2") as folder:
     # The openings start in the future, so that no timer adds events between two exports.
     ends = {name: sell(name, timedelta(hours=12)) for name in NAMES}
+    sell("load-test", timedelta(hours=12), rehearsal=True)
     partition = {name: end.split(".")[0] for name, end in ends.items()}
     assert len(set(partition.values())) == 2, partition
     rows_by_opening = {name: exported(name, *opening_flags([name])) for name in NAMES}
-    assert exported("all", "--all") == combined_rows(NAMES)
+    assert exported("all", "--all") == combined_rows(NAMES), "--all must leave out the rehearsal"
+    assert exported("rehearsal", "--opening=load-test")
     assert sum(name == "bookings_v1.jsonl" for name, _ in rows("all")) == 2 * len(NAMES)
 
     # Pick three openings that share a partition, and leave the last one out of the export.

@@ -21,7 +21,7 @@ pub struct MultiOpeningOptions {
     /// Opening id. Repeat the flag for several openings.
     #[arg(long = "opening", value_name = "ID", required_unless_present = "all")]
     openings: Vec<OpeningId>,
-    /// All openings in the log.
+    /// All openings in the log, except rehearsals.
     #[arg(long, conflicts_with = "openings")]
     all: bool,
     /// Time zone for displayed times, e.g. `Asia/Seoul`. Defaults to that of the opening's showings.
@@ -77,6 +77,8 @@ impl MultiOpeningOptions {
             if let Some(missing) = named.into_iter().find(|id| !found.contains_key(id)) {
                 return Err(reading::no_records_error(&place, missing));
             }
+            // A rehearsal's simulated money would end up in every total.
+            found.retain(|_, opening| !self.all || !opening.history().is_rehearsal());
             is_empty &= found.is_empty();
             for mut opening in found.into_values() {
                 opening.add_names(&names);
@@ -84,6 +86,11 @@ impl MultiOpeningOptions {
             }
         }
 
-        if is_empty { Err(AuditError::Asked(format!("{place} has no openings"))) } else { Ok(()) }
+        if is_empty {
+            return Err(AuditError::Asked(format!(
+                "{place} has no openings; name a rehearsal with --opening"
+            )));
+        }
+        Ok(())
     }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use usher_events::ids::HoldId;
+use usher_events::ids::{HoldId, SeatId};
 use usher_events::ledger::{Cause, Entry};
 use usher_events::time::Timestamp;
 
@@ -66,6 +66,16 @@ impl History {
         let end = hold.ended.map_or(u64::MAX, |(when, _)| when.offset);
         let during = self.hold_log[first..].iter().take_while(move |record| record.when.offset <= end);
         during.filter(move |record| record.hold == id)
+    }
+
+    /// Returns each seat that a hold took or kept in a swap, in log order. It includes the seats of replaced plans.
+    pub(crate) fn chosen_seats(&self) -> impl Iterator<Item = (&Hold, &SeatId, Timestamp)> {
+        let choices = self.hold_log.iter().filter_map(|record| {
+            let HoldChange::SeatsChosen(hall, seats) = &record.change else { return None };
+            let hold = self.sales.hold(&record.hold)?;
+            Some(seats.iter().map(move |seat| (hold, &hall.seats[*seat as usize], record.when.at)))
+        });
+        choices.flatten()
     }
 
     /// The record that set the hold's last deadline.

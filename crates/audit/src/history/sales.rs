@@ -72,6 +72,14 @@ impl Hold {
         self.spans.last().map_or(&[], |span| &span.seats)
     }
 
+    /// Returns the ids of the hold's most recent seats, including those that the showing's hall no longer has.
+    pub(crate) fn seat_ids<'a>(&'a self, halls: &'a Halls) -> Vec<&'a SeatId> {
+        match &self.former_seats {
+            Some((hall, seats)) => seats.iter().map(|seat| &hall.seats[*seat as usize]).collect(),
+            None => halls.seat_ids(self.showing, self.seats()),
+        }
+    }
+
     /// Returns each seat selection of the hold with its end time, which is `None` while it is current.
     pub(crate) fn spans_with_ends(&self) -> impl Iterator<Item = (&HoldSpan, Option<EventTime>)> {
         let ends = self.spans.iter().skip(1).map(|next| Some(next.from));

@@ -219,15 +219,22 @@ impl History {
         series
     }
 
-    /// Counts the seats of each showing that are not blocked. Withheld seats count, because they go back on sale.
+    /// Counts the seats of each showing that are not blocked. Withheld seats count, because they go back on sale. A
+    /// showing whose sale has ended has given up the seats that nobody has.
     pub(super) fn capacities(&self) -> impl Iterator<Item = usize> {
         let mut showings = vec![ShowingReplay::default(); self.halls.showings.len()];
         for (_, at, change) in &self.seat_changes.0 {
             showings[*at as usize].apply(change, &mut SeatCounts::default());
         }
 
-        let counts = |seat: &&ReplayedSeat| seat.state != SeatState::Blocked || seat.is_withheld;
-        showings.into_iter().map(move |showing| showing.seats.iter().filter(counts).count())
+        showings.into_iter().zip(&self.halls.showings).map(|(replay, shown)| {
+            let counts = |seat: &&ReplayedSeat| {
+                let is_left = seat.state == SeatState::Free || seat.is_withheld;
+                matches!(seat.state, SeatState::Held | SeatState::Booked)
+                    || is_left && !shown.showing.sale_ended
+            };
+            replay.seats.iter().filter(counts).count()
+        })
     }
 
     /// Counts the seats that were booked from the selected holds, in showings that are not cancelled.

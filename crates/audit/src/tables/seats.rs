@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use usher_events::ids::Ticket;
+use usher_events::ids::{HoldId, SeatId, Ticket};
 use usher_events::time::Timestamp;
 
 use super::ColumnType::{Decimal, List, Text, Time, Whole};
@@ -78,16 +78,15 @@ pub(super) fn holds_table(history: &History) -> Table<'_> {
 
     let row = move |(at, hold, booking): (u32, &Hold, Option<&Booking>)| {
         let kept = booking.map_or(0, |booking| booking.booked_seats().count());
-        let seats = booking.map_or_else(|| hold.seats(), |booking| &booking.seats);
-        let names =
-            history.halls.seat_ids(hold.showing, seats).into_iter().map(ToString::to_string).collect();
+        let names = Vec::from_iter(hold.seat_ids(&history.halls).into_iter().map(ToString::to_string));
+        let cancelled = booking.map_or(0, |_| names.len().saturating_sub(kept));
 
         let mut row = hold_cells(history, hold);
         row.extend([
             Cell::List(names),
             hold_outcome(hold, booking).into(),
             kept.into(),
-            booking.map_or(0, |booking| booking.seats.len().saturating_sub(kept)).into(),
+            cancelled.into(),
             refunds.get(&at).cloned().into(),
             hold.created_at().at.into(),
             hold.paid_since.map(|moment| moment.at).into(),
@@ -113,50 +112,48 @@ pub(super) fn holds_table(history: &History) -> Table<'_> {
     Table::new(history, "holds_v2", columns, holds_with_bookings(history).map(row))
 }
 
+#[derive(Default)]
+struct SeatDemand {
+    holds: Vec<HoldId>,
+    first_held_at: Option<Timestamp>,
+    refusals: u64,
+}
+
+/// Returns the demand by showing index, the seat's position in the current plan, and seat. The seats of replaced plans
+/// come last.
+fn demand_by_seat(history: &History) -> BTreeMap<(u32, u32, &SeatId), SeatDemand> {
+    let position = |showing: u32, seat: &SeatId| {
+        history.halls.showing_at(showing).and_then(|shown| shown.hall.find(seat)).unwrap_or(u32::MAX)
+    };
+    let mut by_seat = BTreeMap::<_, SeatDemand>::new();
+
+    for refused in history.refusals.iter().flat_map(|(_, counted)| &counted.by_seat) {
+        let Some(showing) = history.halls.find(&refused.showing) else { continue };
+        let demand = by_seat.entry((showing, position(showing, &refused.seat), &refused.seat)).or_default();
+        demand.refusals = demand.refusals.saturating_add(refused.count);
+    }
+
+    for (hold, seat, at) in history.chosen_seats().filter(|(hold, ..)| !hold.is_house()) {
+        let demand = by_seat.entry((hold.showing, position(hold.showing, seat), seat)).or_default();
+        demand.first_held_at.get_or_insert(at);
+        // Count a seat once per hold, even if the hold swapped it out and back in.
+        if !demand.holds.contains(&hold.id) {
+            demand.holds.push(hold.id);
+        }
+    }
+
+    by_seat
+}
+
 pub(super) fn demand_table(history: &History) -> Table<'_> {
-    let showings = (0_u32..).zip(&history.halls.showings);
-    let of_showing = move |(at, shown): (u32, &'_ crate::halls::ShowingState)| {
-        let mut refusals: BTreeMap<u32, u64> = BTreeMap::new();
-        for (_, counted) in &history.refusals {
-            let of = counted.by_seat.iter().filter(|refused| refused.showing == shown.showing.showing);
-            for (seat, times) in of.filter_map(|it| Some((shown.hall.find(&it.seat)?, it.count))) {
-                *refusals.entry(seat).or_default() += times;
-            }
-        }
-
-        let mut held: BTreeMap<u32, (usize, Timestamp)> = BTreeMap::new();
-        let visitors = history.sales.holds.iter().filter(|hold| hold.showing == at && !hold.is_house());
-        for hold in visitors {
-            let mut seats: Vec<(u32, Timestamp)> = Vec::new();
-            for (seat, since) in
-                hold.spans.iter().flat_map(|span| span.seats.iter().map(|seat| (*seat, span.from.at)))
-            {
-                // Count a seat once per hold, even if the hold swapped it out and back in.
-                if !seats.iter().any(|(known, _)| *known == seat) {
-                    seats.push((seat, since));
-                }
-            }
-            for (seat, since) in seats {
-                let (holds, first) = held.entry(seat).or_insert((0, since));
-                (*holds, *first) = (*holds + 1, since.min(*first));
-            }
-        }
-
-        let mut seats: Vec<u32> = held.keys().chain(refusals.keys()).copied().collect();
-        seats.sort_unstable();
-        seats.dedup();
-        let showing = shown.showing.showing.to_string();
-        seats.into_iter().map(move |seat| {
-            let held = held.get(&seat);
-            let row: Row = vec![
-                showing.clone().into(),
-                history.halls.seat(at, seat).map(|seat| seat.as_str()).into(),
-                held.map_or(0, |(holds, _)| *holds).into(),
-                refusals.get(&seat).copied().unwrap_or(0).into(),
-                held.map(|(_, first)| ms_to_seconds(first.ms_since(history.began_at()))).into(),
-            ];
-            row
-        })
+    let row = move |((showing, _, seat), demand): ((u32, u32, &SeatId), SeatDemand)| -> Row {
+        vec![
+            history.halls.showing_at(showing).map(|shown| shown.showing.showing.as_str()).into(),
+            seat.as_str().into(),
+            demand.holds.len().into(),
+            demand.refusals.into(),
+            demand.first_held_at.map(|first| ms_to_seconds(first.ms_since(history.began_at()))).into(),
+        ]
     };
 
     let columns = &[
@@ -166,5 +163,7 @@ pub(super) fn demand_table(history: &History) -> Table<'_> {
         ("refusals", Whole),
         ("taken_after_s", Decimal),
     ];
-    Table::new(history, "wanted_v1", columns, showings.flat_map(of_showing))
+    // Count only if the table is exported.
+    let rows = std::iter::once(history).flat_map(demand_by_seat).map(row);
+    Table::new(history, "wanted_v1", columns, rows)
 }

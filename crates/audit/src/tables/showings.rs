@@ -80,6 +80,11 @@ pub(super) fn showings_table(source: &TableSource) -> Table<'_> {
         let no_shows = guests.sold + guests.house_booked - guests.checked_in;
         let facts = &facts[at as usize];
         let blocked = count(SeatState::Blocked).saturating_sub(withheld);
+        let capacity = match (showing.cancelled, showing.sale_ended) {
+            (true, _) => 0,
+            (false, true) => count(SeatState::Held) + count(SeatState::Booked),
+            (false, false) => states.len() - blocked,
+        };
 
         let row: Row = vec![
             showing.showing.as_str().into(),
@@ -93,7 +98,7 @@ pub(super) fn showings_table(source: &TableSource) -> Table<'_> {
             showing.region.clone().into(),
             showing.external_id.clone().into(),
             showing.cancelled.into(),
-            if showing.cancelled { 0 } else { states.len() - blocked }.into(),
+            capacity.into(),
             states.len().into(),
             blocked.into(),
             withheld.into(),

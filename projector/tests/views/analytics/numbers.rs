@@ -234,15 +234,8 @@ async fn export_matches_the_analytics_views() {
 async fn seat_export_matches_the_views_after_hall_changes_and_a_booking_move() {
     let (log, database) = (records(&every_event().0), PostgresDatabase::new().await);
     project_analytics(&database, &log, 100).await;
-    assert_export_matches_views(&database, export_source(&log).tables().filter(survives_hall_changes), "")
-        .await;
+    assert_export_matches_views(&database, export_source(&log).tables(), "").await;
     database.remove().await;
-}
-
-/// Whether an exported table still equals its view after a showing changes halls. `holds_v2` and `wanted_v1` do not,
-/// because they omit seats that the new hall lacks.
-pub(crate) fn survives_hall_changes(table: &Table<'_>) -> bool {
-    !["holds_v2", "wanted_v1"].contains(&table.name)
 }
 
 /// Asserts that each exported table equals its analytics view, and returns the views' rows.

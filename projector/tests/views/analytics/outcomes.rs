@@ -23,7 +23,7 @@ use uuid::Uuid;
 
 use crate::analytics::analysts::drop_role;
 use crate::analytics::numbers::{
-    assert_export_matches_views, export_source, project_analytics, query_json_rows, survives_hall_changes,
+    assert_export_matches_views, export_source, project_analytics, query_json_rows,
 };
 use crate::contents::every_event::every_event;
 use crate::support::fixtures::apply_history;
@@ -192,8 +192,7 @@ async fn exports_match_views_and_contain_no_personal_data_for_random_histories()
         replace_analytics(&database, &log, StdRng::seed_from_u64(seed).random_range(10..300)).await;
         assert_booked_seats_add_up(&database, seed).await;
         let recorded = export_source(&log);
-        let tables = recorded.tables().filter(survives_hall_changes);
-        for row in assert_export_matches_views(&database, tables, &format!("seed {seed}")).await {
+        for row in assert_export_matches_views(&database, recorded.tables(), &format!("seed {seed}")).await {
             assert!(!["Kim", "pay-", "script"].iter().any(|text| row.to_string().contains(text)), "{row}");
             seen.extend(
                 ["stage", "status", "reason", "side"]

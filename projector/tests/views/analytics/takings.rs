@@ -108,6 +108,23 @@ async fn a_showing_has_its_hall_capacity_and_local_business_day() {
 }
 
 #[tokio::test]
+async fn a_showing_whose_sale_has_ended_keeps_only_its_held_and_booked_seats_as_capacity() {
+    let mut sale = ScriptedSale::new(json!({}));
+    sale.advance_to(1);
+    let hold = sale.hold(Ticket::HOUSE, "A1 A2");
+    sale.pay(hold, "cash");
+    sale.hold(Ticket::HOUSE, "A3");
+    let patch = ShowingPatch { sale_ended: Some(true), ..ShowingPatch::default() };
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
+
+    let database = database_with(&sale).await;
+    let query =
+        "SELECT capacity, seats FROM analytics.showings_v2 JOIN analytics.venue_demand_v1 USING (opening)";
+    assert_eq!(query_json_rows(&database, query).await, [json!({"capacity": 3, "seats": 3})]);
+    database.remove().await;
+}
+
+#[tokio::test]
 async fn only_a_generated_id_marks_a_rehearsal_without_its_title() {
     let database = database_with(&ScriptedSale::new(json!({}))).await;
     for (opening, is_rehearsal) in

@@ -161,7 +161,13 @@ impl FigureSources {
             })
         });
         let exported = self.export("showings_v2").iter().map(|row| {
-            let seats = u64_or_zero(&row["capacity"]).saturating_sub(u64_or_zero(&row["withheld"]));
+            let capacity = u64_or_zero(&row["capacity"]);
+            // The API still lists the free seats that a showing gave up when its sale ended.
+            let seats = if row["sale_ended"] == true && row["cancelled"] == false {
+                capacity + u64_or_zero(&row["free"])
+            } else {
+                capacity.saturating_sub(u64_or_zero(&row["withheld"]))
+            };
             (row["showing"].to_string(), seats)
         });
         found.compare("seats", &[("/sales", sum_by_key(live)), ("export", sum_by_key(exported))]);
