@@ -94,6 +94,7 @@ pub(crate) async fn run(
 
     // Validate these first, so that a settings error is reported before any file is touched.
     key_rings::api_keys(&config, Vec::new())?;
+    reject_scheduled_exports(&config)?;
     let join_rates = shared::join_rate_limits(&config)?;
 
     let listener = listener::listen(&config, 8080).await?;
@@ -181,6 +182,15 @@ pub(crate) async fn run(
     served.and(supervised)?;
     info!("stopped: every acknowledged command is in the log");
     Ok(())
+}
+
+/// An export can take a gigabyte and a core, which the process that sells must not risk.
+pub(super) fn reject_scheduled_exports(config: &Config) -> Result<(), RoleError> {
+    if config.export.dir.is_empty() {
+        return Ok(());
+    }
+    let remedy = "remove the setting, and run `usher export --all` from a timer";
+    Err(RoleError::Setting(format!("export.dir: only `projector` exports on a schedule: {remedy}")))
 }
 
 /// Starts the writers of all partitions.

@@ -15,7 +15,7 @@ use usher_http::cors::Cors;
 use usher_runtime::{RoleError, key_rings};
 
 use super::capabilities::Service;
-use super::{shared, subjects, webhooks};
+use super::{serve, shared, subjects, webhooks};
 use crate::logging;
 
 #[derive(Debug, Subcommand)]
@@ -47,6 +47,7 @@ pub(crate) async fn check(config: &Config, role: Service) -> Result<(), RoleErro
 
     match role {
         Service::Serve => {
+            serve::reject_scheduled_exports(config)?;
             // `serve` generates the keys that are not configured.
             let stand_in = |is_missing: bool| is_missing.then(|| auth::generate_secret().into());
             key_rings::draw_keys(config, stand_in(config.draw.keys.is_empty()))?;

@@ -171,6 +171,7 @@ fn settings_check_gives_the_error_that_would_stop_the_role() {
         ("serve", "claims.issuers = [{ issuer = 'a', audience = '', jwks = 'absent.json' }]"),
         ("serve", "webhooks.receivers = [{ name = 'a', url = 'shop.example', secrets = [] }]"),
         ("serve", "pages.logo = 'absent.png'"),
+        ("serve", "export.dir = 'tables'"),
         ("command", servers),
         ("projector", servers),
         ("query", servers),
