@@ -94,4 +94,8 @@ async fn reports_have_one_row_with_the_latest_name_also_for_an_opening_that_is_l
         lines[1].contains("\tJeju\tHall\t") && lines[1].ends_with("\tJeju Harbour\tDolby\t\t"),
         "{lines:?}"
     );
+
+    let lines = csv_lines(&app, "bookings?format=csv").await;
+    assert!(lines[0].ends_with("\thall_name"), "{lines:?}");
+    assert!(lines[1].contains("\tHall\t") && lines[1].ends_with("\tDolby"), "{lines:?}");
 }

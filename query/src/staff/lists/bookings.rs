@@ -4,6 +4,7 @@ use std::cmp::Ordering;
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::ExchangeLink;
+use usher_events::halls::ShownNames;
 use usher_events::ids::{BookingId, CheckInId, OpeningId, PaymentReference, SeatId, ShowingId, Ticket};
 use usher_events::plan::Money;
 use usher_events::reference::{BookingReference, InvalidReference};
@@ -21,7 +22,7 @@ use utoipa::{IntoParams, ToSchema};
 
 use super::seat_details::PricedSeats;
 use super::settlement::BookingSettlement;
-use super::{Column, EXPORT_PAGE_SIZE, LastChange, ListedShowings, PageResult, StaffList, cursor};
+use super::{AddNames, Column, EXPORT_PAGE_SIZE, LastChange, ListedShowings, PageResult, StaffList, cursor};
 use crate::staff::spreadsheet::{DecimalSeparator, format_amount, format_cell, format_time_cell};
 use crate::state::QueryState;
 
@@ -305,6 +306,10 @@ fn link_cell(link: Option<&ExchangeLink>) -> String {
     link.map(|link| format!("{}/{}", link.opening, link.booking)).unwrap_or_default()
 }
 
+fn add_hall_name(ListedBooking { seated, .. }: &mut ListedBooking, names: &ShownNames) {
+    seated.hall_name = names.hall(seated.venue.as_deref(), &seated.hall).map(str::to_owned);
+}
+
 impl StaffList for BookingList {
     type Id = BookingId;
     type Row = ListedBooking;
@@ -337,7 +342,9 @@ impl StaffList for BookingList {
         ("exchanged_from", |row, _| link_cell(row.settlement.exchanged_from.as_deref())),
         ("difference_taken", |row, decimal| row.difference_cell(Ordering::Greater, decimal)),
         ("difference_paid_out", |row, decimal| row.difference_cell(Ordering::Less, decimal)),
+        ("hall_name", |row, _| row.seated.hall_name.as_ref().unwrap_or(&row.seated.hall).clone()),
     ];
+    const ADD_NAMES: Option<AddNames<ListedBooking>> = Some(add_hall_name);
     const LAST_CHANGE: Option<LastChange<ListedBooking>> = Some(|row| row.changed);
     const RIGHT_BY_VENUE: Option<Right> = Some(Right::Guests);
 

@@ -28,6 +28,11 @@ pub(crate) struct PricedSeats {
     /// The hall's name, or its plan's id if it has none.
     #[serde(skip)]
     pub(super) hall: String,
+    #[serde(skip)]
+    pub(super) venue: Option<String>,
+    /// Set only in a download, and only if the hall has been renamed.
+    #[serde(skip)]
+    pub(super) hall_name: Option<String>,
     #[schema(value_type = Vec<String>, example = json!(["G7", "G8"]))]
     pub(super) seats: Vec<SeatId>,
     /// Each seat's label, ticket type and price.
@@ -143,8 +148,17 @@ impl QueryState {
             };
 
             let title = showing_info.map(|showing_info| showing_info.title.clone()).unwrap_or_default();
-            let seated =
-                PricedSeats { showing: showing.clone(), title, hall, seats: seats.to_vec(), amount, places };
+            let venue = showing_info.and_then(|showing_info| showing_info.venue.clone());
+            let seated = PricedSeats {
+                showing: showing.clone(),
+                title,
+                hall,
+                venue,
+                hall_name: None,
+                seats: seats.to_vec(),
+                amount,
+                places,
+            };
             rows.push(row(view, seated, found.takeover));
         }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use usher_events::halls::ShownNames;
 use usher_events::ids::{OpeningId, ShowingId};
 use usher_events::venues::VenueAccess;
 use usher_projector::page::Paging;
@@ -15,6 +16,8 @@ pub(super) struct VisibleList<L> {
     pub(super) list: L,
     pub(super) venues: VenueAccess,
     pub(super) is_for_staff: bool,
+    /// Read only for a download, which spares the doors' polls a query.
+    pub(super) names: Option<ShownNames>,
 }
 
 impl<L: StaffList> VisibleList<L> {
@@ -32,6 +35,9 @@ impl<L: StaffList> VisibleList<L> {
             self.list.read_page(state, opening, showings.as_ref().map(|it| &it.value), paging).await?;
         if !self.is_for_staff {
             page.value.rows.iter_mut().for_each(L::hide_staff_details);
+        }
+        if let Some((add_names, names)) = L::ADD_NAMES.zip(self.names.as_ref()) {
+            page.value.rows.iter_mut().for_each(|row| add_names(row, names));
         }
 
         // The page lacks the rows of a showing that was added between the two reads, so it is complete only up to the first.
