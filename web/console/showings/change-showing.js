@@ -16,7 +16,6 @@ import { formatTotals } from "../localization/localization.js";
 import { locatingOverlaps } from "../localization/overlap-text.js";
 import { shownNames } from "./rename-place.js";
 import { showingLabel } from "./showing-label.js";
-import { revenueOf } from "../report/revenue.js";
 import { messages } from "./messages/showings.messages.js";
 
 /** Another film can have other translations. @param {import("../shell/shell.js").Showing} showing */
@@ -71,7 +70,7 @@ export async function mount(section, shell) {
   /** @param {typeof shell.watch.sales} sales @returns {import("./change-kinds.js").ChangeImpact} */
   const impactFrom = (sales) => {
     const figures = sales?.showings.find(({ showing }) => showing === id);
-    const { bookings = 0, guests_in: guestsIn = 0, held = 0 } = figures ?? {};
+    const { bookings = 0, guests_in: guestsIn = 0, held = 0, takings } = figures ?? {};
 
     return {
       showing: shell.showings.find(({ showing }) => showing === id) ?? initial,
@@ -79,7 +78,7 @@ export async function mount(section, shell) {
       bookings,
       guestsIn,
       held,
-      paid: formatTotals(figures ? revenueOf(figures) : []),
+      paid: formatTotals(takings ? [...takings.paid_online.amount, ...takings.collected.amount] : []),
     };
   };
 

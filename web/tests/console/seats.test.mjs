@@ -337,11 +337,17 @@ test("staff can edit a showing, add seats, postpone it in venue time, cancel it 
   await waitForText(page, "#changed h2", "8 Jan 2031");
 
   await admitGuests(service, opening, { reference: bookings[0].reference, showing: bookings[0].showing });
-  await pollOpening(service, opening, "/sales", ({ total }) => total.guests_in === 1);
+  await service.operate("PUT", `${opening}/bookings/${bookings[0].booking}/payment`, { amount: bookings[0].due });
+  await pollOpening(
+    service,
+    opening,
+    "/sales",
+    ({ total }) => total.guests_in === 1 && total.takings.collected.tickets === 1,
+  );
   await page.check("[value=cancel]");
   await page.click("[name=change]");
   await waitForText(page, "dialog", /8 Jan 2031.*Cancel showing\?.*Already checked in: 1 person/);
-  await waitForText(page, "dialog", /2 bookings will be cancelled.*Refunds of up to ₩36,000.*bookings affected: 2/);
+  await waitForText(page, "dialog", /2 bookings will be cancelled.*Refunds of up to ₩18,000.*bookings affected: 2/);
   await confirmDialog(page);
   await waitForShowing(({ cancelled }) => cancelled);
   await page.check("[value=reopen]");
