@@ -3,11 +3,12 @@
 
 mod api;
 mod halls_from;
+mod later_weeks;
 mod parts;
 mod publish;
 mod reprice;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -17,13 +18,14 @@ use clap::builder::NonEmptyStringValueParser;
 use clap::{ArgGroup, Args, Subcommand};
 use secrecy::SecretString;
 use serde::Deserialize;
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_events::json;
 use usher_events::time::Timestamp;
 use usher_events::venues::name_key;
 use usher_import::schedule::blocks::BlockChoice;
+use usher_import::schedule::later_weeks::check_left_behind;
 use usher_import::schedule::opening::{ImportContext, PlannedImport};
 use usher_import::schedule::template::limits::{TemplateError, check_time_zone};
 use usher_import::schedule::{ImportFiles, ImportTarget, OpeningContent, ScheduleError, TemplateLanguage};
@@ -34,8 +36,10 @@ use usher_text::text_file;
 use usher_text::user_text::escape_line;
 
 use self::api::{Api, ListedVenue, PublishedOpening};
+use self::later_weeks::LaterWeekArgs;
 use self::publish::PublishArgs;
 use self::reprice::RepriceArgs;
+use crate::default_policy::{PROGRAMME_MAX_SEATS, add_default_rules};
 
 /// A larger draft is written without indentation, because a request to publish it may have at most 16 MiB.
 const MAX_INDENTED_DRAFT_BYTES: usize = 15 * 1024 * 1024;
@@ -73,7 +77,7 @@ struct OpeningArgs {
     #[arg(long, value_name = "ID", requires = "url")]
     opening: Option<OpeningId>,
     /// URL of the usher server that hosts the opening. An import into a draft uses it to check the other openings,
-    /// and gives a draft without a `policy` the server's default rules.
+    /// and gives a draft without a `policy` the server's way of payment.
     #[arg(long)]
     url: Option<String>,
 }
@@ -111,14 +115,16 @@ pub(crate) struct ImportArgs {
     /// text. A hall comes with its venue, region, time zone and blocked seats, but without prices. Repeatable.
     #[arg(long, value_name = "PATTERN", requires = "url", conflicts_with = "opening")]
     halls_from: Vec<String>,
-    /// What to do with the seats that are out of service, or blocked in a plan, in the openings of --from and
-    /// --halls-from.
+    /// What to do with the seats that a plan blocks in the openings of --from and --halls-from. Seats that are out of
+    /// service stay so.
     #[arg(long, requires = "hall_sources", default_value = "keep")]
     blocked_seats: BlockChoice,
     /// The region of a draft's showings that have none. With --url, it defaults to their venue's in other openings.
     /// With --from and a file that has one venue, it also replaces that venue's region.
     #[arg(long, value_name = "NAME", conflicts_with = "opening", value_parser = NonEmptyStringValueParser::new())]
     region: Option<String>,
+    #[command(flatten)]
+    later: LaterWeekArgs,
     #[command(flatten)]
     files: ImportFiles,
 }
@@ -307,7 +313,7 @@ async fn import_into_draft(
         policy = inherited_policy(api, earlier, &policy).await?;
     }
     if let Some(api) = api.as_ref().filter(|_| policy.is_null()) {
-        policy = api.default_policy().await?;
+        policy = json!({"payment": api.default_policy().await?["payment"]});
     }
 
     let mut prepared = context.prepare(content, ImportTarget::Draft, &args.files, Timestamp::now())?;
@@ -326,19 +332,35 @@ async fn import_into_draft(
 
     let mut planned = prepared.plan(other_openings)?;
     planned.warnings.splice(..0, unchecked);
+    if let Some(api) = &api {
+        check_left_behind(&args.later.left_behind(api, planned.later_weeks.iter().collect()).await?)?;
+    }
     check_strict(&planned, args)?;
 
     let output = output(&planned, args);
     if args.apply && (!planned.is_empty() || args.region.is_some()) {
         let mut draft: Value = serde_json::from_str(&text).map_err(|cause| file_error(file, cause))?;
-        if !policy.is_null() {
-            draft["policy"] = policy;
-        }
+        draft["policy"] = if policy.is_null() { json!({}) } else { policy };
         planned.import.apply_to_draft(&mut draft)?;
+        if args.from.is_none() {
+            complete_policy(&mut draft, !args.halls_from.is_empty());
+        }
         fill_regions(&mut draft, args.region.as_ref(), &venues);
         replace_file(file, &draft_text(&draft)).map_err(|cause| file_error(file, cause))?;
     }
     Ok(output)
+}
+
+/// A national onsale keeps the low seat limit, even if its showings have several titles.
+fn complete_policy(draft: &mut Value, is_national: bool) {
+    let showings = draft["showings"].as_array().into_iter().flatten();
+    let film_count = BTreeSet::from_iter(showings.map(|showing| showing["title"].as_str())).len();
+
+    let Some(policy) = draft["policy"].as_object_mut() else { return };
+    add_default_rules(policy);
+    if film_count > 1 && !is_national {
+        policy.entry("max_seats").or_insert_with(|| PROGRAMME_MAX_SEATS.into());
+    }
 }
 
 fn draft_text(draft: &Value) -> String {
@@ -401,6 +423,7 @@ async fn import_into_published(key: SecretString, args: &ImportArgs) -> Result<S
 
     let mut planned = prepared.plan(other_openings)?;
     planned.warnings.splice(..0, unchecked);
+    check_left_behind(&args.later.left_behind(&api, planned.later_weeks.iter().collect()).await?)?;
     check_strict(&planned, args)?;
 
     if args.apply {

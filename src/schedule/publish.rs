@@ -18,6 +18,7 @@ use usher_text::terminal::show;
 
 use self::planning::{Change, Publication};
 use super::api::{Api, MAX_CONCURRENT_REQUESTS};
+use super::later_weeks::LaterWeekArgs;
 use super::{CommandError, venue_names};
 
 #[derive(Debug, Args)]
@@ -53,6 +54,8 @@ pub(crate) struct PublishArgs {
     #[arg(long)]
     strict: bool,
     #[command(flatten)]
+    later: LaterWeekArgs,
+    #[command(flatten)]
     files: ImportFiles,
 }
 
@@ -74,6 +77,10 @@ pub(super) enum PublishError {
         "the sale would end at {0}, which is not after --opens-at: check that time, and the schedule's dates"
     )]
     EndsBeforeStart(Timestamp),
+    #[error(
+        "the published sale has another time than {0}, and this command does not move a sale\n  move it under Rules in the console, or leave out {0}"
+    )]
+    OtherSaleTime(&'static str),
     #[error("`{0}` is not exactly one showing of the published openings: write it as OPENING/SHOWING")]
     UnclearAnswer(String),
     #[error(

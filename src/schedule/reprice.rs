@@ -3,19 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use axum::http::StatusCode;
 use clap::Args;
 use futures::{StreamExt, TryStreamExt, stream};
 use secrecy::SecretString;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_halls::{StatedHall, short_list};
+use usher_halls::short_list;
 use usher_import::schedule::ScheduleError;
 use usher_import::schedule::repricing::{PlannedRepricing, Repricing, RepricingOptions, check_prices};
 
 use super::CommandError;
 use super::api::{Api, MAX_CONCURRENT_REQUESTS, PublishedOpening};
 use super::halls_from::matches;
+use super::later_weeks::LaterWeekArgs;
 
 #[derive(Debug, Args)]
 pub(crate) struct RepriceArgs {
@@ -25,9 +25,8 @@ pub(crate) struct RepriceArgs {
     /// A published opening that has the halls. `*` matches any text, among the openings that have not closed. Repeatable.
     #[arg(long = "opening", value_name = "PATTERN", required = true)]
     openings: Vec<String>,
-    /// A later opening that is to keep the old prices. `*` matches any text. Repeatable.
-    #[arg(long = "leave-opening", value_name = "PATTERN")]
-    left_openings: Vec<String>,
+    #[command(flatten)]
+    later: LaterWeekArgs,
     /// Make the changes, instead of only listing them.
     #[arg(long)]
     apply: bool,
@@ -51,7 +50,8 @@ pub(super) async fn run(key: SecretString, args: &RepriceArgs) -> Result<String,
         return Err(invalid("all openings that match have closed; name the openings that are on sale"));
     }
 
-    check_prices(&plans, &later_halls(&api, &plans, args).await?, &args.options)?;
+    let later_weeks = plans.iter().flat_map(|(_, planned)| planned.later_weeks()).collect();
+    check_prices(&plans, &args.later.left_behind(&api, later_weeks).await?, &args.options)?;
     if args.apply {
         apply(&api, &plans).await?;
     }
@@ -107,29 +107,6 @@ async fn plan(
     let mut others = api.openings_at_venues(repricing.venues()).await?;
     others.retain(|other| !all.contains(&other.opening));
     Ok(Some((opening.clone(), repricing.plan(&others))))
-}
-
-/// Reads the halls of the later openings that the command could change too.
-async fn later_halls(
-    api: &Api,
-    plans: &Plans,
-    args: &RepriceArgs,
-) -> Result<BTreeMap<OpeningId, Vec<StatedHall>>, CommandError> {
-    let mut later = BTreeSet::from_iter(plans.iter().flat_map(|(_, planned)| planned.later_openings()));
-    later.retain(|id| !args.left_openings.iter().any(|pattern| matches(pattern, id.as_str())));
-
-    let reads = Vec::from_iter(later.into_iter().map(|id| changeable_halls(api, id)));
-    stream::iter(reads).buffered(MAX_CONCURRENT_REQUESTS).try_collect().await
-}
-
-async fn changeable_halls(api: &Api, id: &OpeningId) -> Result<(OpeningId, Vec<StatedHall>), CommandError> {
-    let is_closed = api.read(id, "?compact=true").await?["state"] == "closed";
-    let halls = match api.halls(id).await {
-        Ok(list) if !is_closed => list.halls,
-        Ok(_) | Err(CommandError::Refused(_, StatusCode::FORBIDDEN, _)) => Vec::new(),
-        Err(error) => return Err(error),
-    };
-    Ok((id.clone(), halls))
 }
 
 /// Starts no further opening after a failure.

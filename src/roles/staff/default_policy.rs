@@ -13,7 +13,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::NoParams;
-use crate::default_policy::{VENUE_CANCEL_UNTIL_S, default_policy};
+use crate::default_policy::{PROGRAMME_MAX_SEATS, VENUE_CANCEL_UNTIL_S, default_policy};
 
 #[derive(Clone)]
 struct DefaultPolicyState {
@@ -37,6 +37,9 @@ struct DefaultPolicyDocument {
     /// The `cancel_until_s` that goes with a `payment` of `none`.
     #[schema(example = 0)]
     venue_cancel_until_s: u32,
+    /// The `max_seats` for a programme of several films.
+    #[schema(example = 8)]
+    programme_max_seats: u32,
 }
 
 /// Get the rules with which the console and the command line start an opening.
@@ -55,5 +58,9 @@ async fn get_default_policy(
     state.keys.caller(&headers)?.authorize_staff_read(None)?;
 
     let policy = default_policy(state.payment);
-    Ok(Json(DefaultPolicyDocument { policy, venue_cancel_until_s: VENUE_CANCEL_UNTIL_S }))
+    Ok(Json(DefaultPolicyDocument {
+        policy,
+        venue_cancel_until_s: VENUE_CANCEL_UNTIL_S,
+        programme_max_seats: PROGRAMME_MAX_SEATS,
+    }))
 }

@@ -9,6 +9,7 @@ use usher_events::time::Timestamp;
 use usher_import::schedule::blocks::BlockChoice;
 use usher_import::schedule::chain::weeks::NATIONAL_PREFIX;
 use usher_import::schedule::chain::{Answers, ChainSchedule, HallFiles};
+use usher_import::schedule::later_weeks::{LaterWeek, check_left_behind};
 use usher_import::schedule::next_opening::EarlierOpening;
 use usher_import::schedule::opening::{ImportContext, PlannedImport};
 use usher_import::schedule::requests::PlannedRequest;
@@ -19,11 +20,9 @@ use usher_text::user_text::isolate;
 
 use super::venues::Venue;
 use super::{PublishArgs, PublishError, report};
+use crate::default_policy::PROGRAMME_MAX_SEATS;
 use crate::schedule::api::{Api, ListedVenue, MAX_CONCURRENT_REQUESTS, PublishedOpening};
 use crate::schedule::{CommandError, fill_regions, inherited_policy, timestamp, venue_names};
-
-/// The limit counts a person's seats for all films of a week together, and a family must fit.
-const FIRST_WEEK_MAX_SEATS: u32 = 8;
 
 pub(super) enum Change {
     /// The body that schedules the opening.
@@ -44,6 +43,7 @@ pub(super) struct Publication {
     pub(super) notes: Vec<String>,
     pub(super) warnings: Vec<String>,
     replaced_standards: Vec<ReplacedStandard>,
+    later_weeks: Vec<LaterWeek>,
 }
 
 impl Publication {
@@ -103,6 +103,8 @@ impl Planner<'_> {
         let mut publications = report::all_or_errors(labels.into_iter().zip(results))?;
         self.schedule.check_priced_venues()?;
         check_replaced_standards(publications.iter().flat_map(|it| &it.replaced_standards))?;
+        let later_weeks = publications.iter().flat_map(|it| &it.later_weeks).collect();
+        check_left_behind(&self.args.later.left_behind(self.api, later_weeks).await?)?;
         self.set_sale_period(&mut publications)?;
         Ok(publications)
     }
@@ -135,8 +137,11 @@ impl Planner<'_> {
         let earlier = week.and_then(|it| it.earlier.as_ref()).map(|(id, _)| id.clone());
         let status = target.published.as_ref().map(|(status, _)| status.clone());
         let id = target.id.clone();
+        if let Some(status) = &status {
+            self.check_sale_times(status)?;
+        }
 
-        let PlannedImport { import, summary, warnings, mut notes, requests, replaced_standards } =
+        let PlannedImport { import, summary, warnings, mut notes, requests, replaced_standards, later_weeks } =
             self.import(target, is_first_week).await.map_err(|error| match error {
                 CommandError::Schedule(ScheduleError::Invalid(text)) => {
                     ScheduleError::Invalid(self.with_opening(&id, text)).into()
@@ -164,8 +169,17 @@ impl Planner<'_> {
             }
         };
 
-        notes.extend(status.and_then(|status| self.ignored_flags(&status)));
-        Ok(Publication { id, place, earlier, change, preview, notes, warnings, replaced_standards })
+        Ok(Publication {
+            id,
+            place,
+            earlier,
+            change,
+            preview,
+            notes,
+            warnings,
+            replaced_standards,
+            later_weeks,
+        })
     }
 
     async fn import(&self, target: Target<'_>, is_first_week: bool) -> Result<PlannedImport, CommandError> {
@@ -252,20 +266,19 @@ impl Planner<'_> {
 
         let mut policy = self.api.default_policy().await?;
         if !self.args.national {
-            policy["max_seats"] = FIRST_WEEK_MAX_SEATS.into();
+            policy["max_seats"] = PROGRAMME_MAX_SEATS.into();
         }
         Ok(policy)
     }
 
-    /// Staff may have moved the sale on purpose, so a second run leaves it as it is.
-    fn ignored_flags(&self, status: &Value) -> Option<String> {
-        let times = [("opens_at", self.args.opens_at), ("closes_at", self.args.closes_at)];
-        let differs =
-            times.into_iter().any(|(field, time)| time.is_some() && time != timestamp(&status[field]));
-        differs.then(|| {
-            "the sale has other times than --opens-at or --closes-at, and keeps them\n  to move it, use Rules in the console"
-                .to_owned()
-        })
+    /// Refuses times that differ from a published opening's. Either the flag is a correction, or staff have moved the sale.
+    fn check_sale_times(&self, status: &Value) -> Result<(), PublishError> {
+        let times = [
+            ("--opens-at", self.args.opens_at, timestamp(&status["opens_at"])),
+            ("--closes-at", self.args.closes_at, timestamp(&status["closes_at"])),
+        ];
+        let differing = times.into_iter().find(|(_, given, published)| given.is_some() && given != published);
+        differing.map_or(Ok(()), |(flag, ..)| Err(PublishError::OtherSaleTime(flag)))
     }
 
     /// All new openings close together, so that a venue that is dark on the last day can still get a showing on it.

@@ -99,6 +99,31 @@ async fn documented_commands_publish_and_correct_a_schedule_and_repeating_them_c
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_draft_gets_the_default_rules_that_it_neither_states_nor_contradicts() {
+    let _permit = machine::light_permit().await;
+    let cinema = Cinema::start().await;
+    let names = [
+        "payment",
+        "cancel_until_s",
+        "max_seats",
+        "max_per_source",
+        "max_per_source_after_draw",
+        "return_within_s",
+    ];
+    let rules = |policy: &Value| json!(names.map(|rule| &policy[rule]));
+
+    cinema.publish().await;
+    let published = cinema.api.query("/policy", OPERATOR_KEY).await.body;
+    assert_eq!(rules(&published["policy"]), json!(["none", 0, 8, 10, 100, 600]));
+
+    let script = documented("Setting up a week from the command line");
+    let own = r#"{"max_seats": 2, "max_per_source": null, "only_while_seats_last": false}"#;
+    cinema.run(&script[..script.find("curl").unwrap()].replace(r#"{"payment": "none"}"#, own));
+    let draft: Value = serde_json::from_str(&cinema.run("cat week.json")).unwrap();
+    assert_eq!(rules(&draft["policy"]), json!([null, null, 2, null, null, null]));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_import_adds_a_hall_and_moves_a_showing_with_held_seats_only_when_told_to() {
     let _permit = machine::light_permit().await;
     let cinema = Cinema::start().await;
@@ -180,7 +205,7 @@ async fn the_next_opening_gets_halls_rules_and_blocked_seats_and_a_repeated_show
     );
     assert_eq!(draft()["showings"], Value::Null);
 
-    // The seat stays out of service in the week after, unless it is released.
+    // The seat stays out of service in the week after, even if the plans' blocks are released.
     cinema.run(&next);
     let second = ApiClient::new(vec![cinema.usher.url()], cinema.usher.url(), "second");
     let published = second.command(Method::PUT, "", OPERATOR_KEY, Some(draft())).await;
@@ -190,7 +215,7 @@ async fn the_next_opening_gets_halls_rules_and_blocked_seats_and_a_repeated_show
     cinema.run(&third);
     assert_eq!(draft()["halls"]["out_of_service"], broken);
     cinema.run(&format!("{third} --blocked-seats release"));
-    assert_eq!(draft()["halls"]["out_of_service"], Value::Null);
+    assert_eq!(draft()["halls"]["out_of_service"], broken);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -196,6 +196,7 @@ causes! {
         BadName => "`{}` is not a name: expected at most {} characters, without control characters",
         UnknownLanguage => "the language of `{}` is not known: head its column `English title` or `Korean title`",
         UnknownFilmCode => "no film with the code `{}` is known yet: give its title under the heading `Film`",
+        AmbiguousFilm => "several films are called `{}`: give this one's code under the heading `Film code`",
         BadDate => "`{}` is not a date: expected one like 2027-03-02",
         BadTime => "`{}` is not a time: expected one like 19:30, 7:30 PM or 25:10, without a remark",
         BadRunningTime => "`{}` is not a running time: expected minutes, like 120",
@@ -225,6 +226,8 @@ causes! {
             skip this one. A showing without an end counts as an hour long",
         OverlapWithOtherOpening => "this showing overlaps `{}` at {} of the opening `{}`, in the same hall: move or \
             cancel that first, or skip this one",
+        UnknownEnd => "`{}` at {} has no end, and may still be running when `{}` starts at {}, in the same hall: give \
+            it an end or a running time",
         UnknownShowing => "the answer about `{}` matches no showing: check its id",
         SoldShowing => "`{}` at {} (seats booked or held: {}) would become `{}` at {}. Bookings: {}. Change it?",
         StaffChanged => "`{}` at {} was set or changed by staff, and the row (`{}` at {}) would change its {}. Change it?",

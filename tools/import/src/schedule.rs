@@ -17,6 +17,7 @@ mod headings;
 mod implied;
 mod inputs;
 mod known_bands;
+pub mod later_weeks;
 mod marks;
 mod mistyped_bands;
 mod names;

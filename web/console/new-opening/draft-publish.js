@@ -9,7 +9,7 @@ import { placeOf } from "./draft-names.js";
 import { shortList } from "../widgets/long-lists.js";
 import { findOriginChanges, originChangeElements } from "./origin-changes.js";
 import { draftSummary, scheduledShowings } from "./draft-schedule.js";
-import { overlapElements } from "../schedule/schedule-warnings.js";
+import { acceptsWarnings, overlapElements, warningText } from "../schedule/schedule-warnings.js";
 import { acceptsDuplicates, duplicateWarnings } from "../showings/external-ids.js";
 import { ApiError, errorMessage } from "../shell/api-client.js";
 import { deleteStored } from "../shell/storage.js";
@@ -133,7 +133,7 @@ async function acceptsShopPrices(draft) {
 
 /** @param {StepContext} context */
 export function publishStep(context) {
-  const { draft, shell, hasIssuer, overlaps, originChanges } = context;
+  const { draft, shell, hasIssuer, overlaps, possibleOverlaps, originChanges } = context;
   const body = requestBody(draft);
   const opensAtOnce = Date.parse(body.opens_at) <= shell.now();
   const upcomingEvents = [
@@ -144,8 +144,8 @@ export function publishStep(context) {
     ...showingEvents(draft, body),
   ].sort(([a], [b]) => a.localeCompare(b));
   const draftDoubts = doubts(draft, hasIssuer);
-  const isReady = draftDoubts.length + overlaps.length + originChanges.length === 0;
-  const draftWarnings = [...draftDoubts, ...warnings(draft, hasShop())];
+  const isReady = draftDoubts.length + overlaps.length + possibleOverlaps.length + originChanges.length === 0;
+  const draftWarnings = [...possibleOverlaps.map(warningText), ...draftDoubts, ...warnings(draft, hasShop())];
   const warningsArea = html("div", { class: "warnings", "aria-live": "polite" });
   const showWarnings = (/** @type {string[]} */ texts) => {
     warningsArea.hidden = texts.length + overlaps.length + originChanges.length === 0;
@@ -177,6 +177,7 @@ export function publishStep(context) {
       }));
     if (
       isConfirmed &&
+      (await acceptsWarnings(possibleOverlaps, scheduledShowings(draft))) &&
       (await acceptsShopPrices(draft)) &&
       (await acceptsDuplicates(shell, draftId(draft), body.showings)) &&
       (await isUpToDate(context))

@@ -27,6 +27,7 @@ function ruleItem(
         : { name, type: "checkbox", "data-values": values?.join(" "), checked: policy[name] === (values?.[1] ?? true) },
   );
   control.addEventListener("input", () => {
+    if (name === "max_seats") draft.hasDefaultSeatLimit = false;
     if (name === "payment") {
       setPayment(draft, readInput(control), defaults);
       const cutoff = control.closest(".step")?.querySelector("[name=cancel_until_s]");

@@ -101,10 +101,12 @@ export { detailsOf, displayTitle, editableTitles, hallName, seatsOf };
  * @property {DraftShowing[]} showings
  * @property {boolean} isRoomOnly A waiting room for another site, without halls or showings
  * @property {Record<string, any>} policy The values as typed; `effectivePolicy` returns the effective policy
+ * @property {boolean} [hasDefaultSeatLimit] Set unless staff or an earlier opening have given `max_seats`
  * @property {import("../rules/phases.js").EditablePhase[]} phases
  * @property {any} [rehearsal] The last rehearsal's report; cleared when the halls, prices or rules change
  *
- * @typedef {{policy: Record<string, any>, venue_cancel_until_s: number}} DefaultPolicy From `GET /v1/default-policy`
+ * @typedef {{policy: Record<string, any>, venue_cancel_until_s: number, programme_max_seats: number}} DefaultPolicy
+ *   From `GET /v1/default-policy`
  *
  * @typedef {object} StepContext What the wizard passes to each step
  * @property {Draft} draft
@@ -116,6 +118,7 @@ export { detailsOf, displayTitle, editableTitles, hallName, seatsOf };
  *   Creates an element that is rendered again after each change
  * @property {boolean} [hasIssuer] Whether the server can admit members; undefined if that is not known
  * @property {import("../schedule/programme-checks.js").Overlap[]} overlaps With other openings; only in the last step
+ * @property {import("../schedule/schedule-warnings.js").Warning[]} possibleOverlaps Likewise
  * @property {import("./origin-changes.js").OriginChange[]} originChanges Only in the last step
  * @property {AbortSignal} left Aborts when the user leaves the step
  */
@@ -147,6 +150,19 @@ export function setPayment(draft, payment, defaults) {
   const { policy } = draft;
   if (policy.cancel_until_s === usual(policy.payment)) policy.cancel_until_s = usual(payment);
   policy.payment = payment;
+}
+
+/** @param {DraftShowing[]} showings */
+const countFilms = (showings) =>
+  new Set(showings.flatMap(({ titles }) => displayTitle(titles).toLowerCase() || [])).size;
+
+/** The seat limit counts all films together, so a programme gets a higher default. A national onsale does not.
+ * @param {Draft} draft @param {DefaultPolicy} defaults */
+export function followFilmCount({ hasDefaultSeatLimit, halls, showings, policy }, defaults) {
+  if (!hasDefaultSeatLimit) return;
+
+  const isProgramme = countFilms(showings) > 1 && !halls.some(({ origin }) => origin?.withoutPrices);
+  policy.max_seats = isProgramme ? defaults.programme_max_seats : defaults.policy.max_seats;
 }
 
 /** Fills in the fields that a draft saved by an earlier release lacks.
@@ -310,7 +326,7 @@ export function warnings({ halls, showings, policy, phases, isRoomOnly }, hasSho
   }
   const costsMoney = (/** @type {DraftHall} */ hall) =>
     seatsOf(hall).some(({ amount }) => parsePrice(amount, sheetOf(hall).currency)?.amount);
-  const filmCount = new Set(showings.flatMap(({ titles }) => displayTitle(titles).toLowerCase() || [])).size;
+  const filmCount = countFilms(showings);
   const isPaid = policy.payment === "merchant";
   return [
     isPaid && !hasShop && messages.warnNoPaymentPage,

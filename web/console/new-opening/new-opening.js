@@ -4,7 +4,15 @@
 
 import { ApiError, errorMessage } from "../shell/api-client.js";
 import { ignoreApiError } from "../shell/api-client.js";
-import { DRAFT_KEY_PREFIX, blankDraft, withDefaults, draftId, validateDraft, displayTitle } from "./draft.js";
+import {
+  DRAFT_KEY_PREFIX,
+  blankDraft,
+  followFilmCount,
+  withDefaults,
+  draftId,
+  validateDraft,
+  displayTitle,
+} from "./draft.js";
 import { resolveNames } from "./draft-facts.js";
 import { shownHallName } from "./draft-names.js";
 import { boundInput, timeField, titleFields, zoneSelect } from "../widgets/draft-fields.js";
@@ -206,7 +214,7 @@ export async function mount(section, shell) {
   const defaults = await shell.desk.read("/v1/default-policy");
   const empty = blankDraft(key, shell.zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone, defaults.policy);
   const record = new SharedRecord(DRAFT_KEY_PREFIX + key);
-  const draft = withDefaults((await record.read()) ?? empty, empty);
+  const draft = withDefaults((await record.read()) ?? { ...empty, hasDefaultSeatLimit: true }, empty);
   const steps = wizardSteps(draft);
   const currentStep = steps.find(({ step }) => step === shell.asked.get("step")) ?? steps[0];
   // Use POST to reach a `command` instance. Other roles may lack the claim issuer setting, and would report no issuer.
@@ -215,8 +223,8 @@ export async function mount(section, shell) {
   const hasIssuer = vitals?.has_claim_issuer;
   if (currentStep.step === "publish") await resolveNames(shell, draft);
   // Wait for these checks, so that the last step never says "Ready" before them.
-  const overlaps =
-    currentStep.step === "publish" ? await checkOverlaps(shell, draftId(draft), scheduledShowings(draft)) : [];
+  const hallCheck =
+    currentStep.step === "publish" ? await checkOverlaps(shell, draftId(draft), scheduledShowings(draft)) : undefined;
   const originChanges = currentStep.step === "publish" ? await findOriginChanges(shell, draft) : [];
   const next = steps[steps.indexOf(currentStep) + 1];
   const link = (/** @type {string} */ step) => shell.link("new-opening", { draft: key, step });
@@ -265,6 +273,7 @@ export async function mount(section, shell) {
     if (followOtherTab()) shell.tell(messages.changedInOtherTab, true);
     if (record.isChangedElsewhere) return;
     if (REHEARSED_STEPS.includes(currentStep.step)) draft.rehearsal = undefined;
+    followFilmCount(draft, defaults);
     record.write(draft).catch(() => shell.tell(messages.storageFull, true));
   }
 
@@ -274,7 +283,8 @@ export async function mount(section, shell) {
     defaults,
     shell,
     hasIssuer,
-    overlaps,
+    overlaps: hallCheck?.overlaps ?? [],
+    possibleOverlaps: hallCheck?.warnings ?? [],
     originChanges,
     left: leaveController.signal,
     changed() {

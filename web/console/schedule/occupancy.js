@@ -4,6 +4,9 @@
 /** The longest time for which a showing without an end occupies its hall. */
 const ASSUMED_LENGTH_MS = 3_600_000;
 
+/** The server asks about a showing without an end if the next one starts within this time. */
+export const LONG_FILM_MS = 3 * 3_600_000;
+
 /** @typedef {{start: number, end?: number}} Times */
 
 /** A showing without an end is over when the opening's next one starts. @param {Times} one @param {Times} other */

@@ -52,13 +52,12 @@ export const checkShowings = (shell, opening, programme, showings) =>
  * @param {Shell} shell @param {{programme: Programme & {draft?: boolean}, price_changes?: object[]}} body */
 export const checkProgramme = (shell, body) => shell.desk.command("POST", "/v1/programme-checks", body);
 
-/** Finds the other openings' showings that will keep a draft from being published.
+/** Finds the other openings' showings that a draft overlaps, and warns of those that it may overlap.
  * @param {Shell} shell @param {string} opening @param {ScheduledShowing[]} showings Each with its hall's name */
 export async function checkOverlaps(shell, opening, showings) {
-  if (showings.length === 0) return [];
+  if (showings.length === 0) return undefined;
 
   const halls = new Map(showings.map(({ plan, hall }) => [plan, { plan, name: hall ?? "" }]));
   const programme = { draft: true, halls: [...halls.values()], showings: [] };
-  const check = await checkShowings(shell, opening, programme, showings).catch(ignoreApiError);
-  return check?.overlaps ?? [];
+  return checkShowings(shell, opening, programme, showings).catch(ignoreApiError);
 }

@@ -34,6 +34,8 @@ export function warningText(warning) {
   const { kind, message, showings, band = "", doubt } = warning;
   const count = units.showings(showings.length);
   switch (kind) {
+    case "unknown-end":
+      return messages.unknownEnd(count);
     case "after-sale-end":
       return messages.afterSaleEnd(count);
     case "uncertain-prices":

@@ -1,6 +1,7 @@
 // @ts-check
 // Reads the published showings of all openings that new showings could collide with.
 
+import { LONG_FILM_MS } from "./occupancy.js";
 import { venueKey } from "../hall/same-hall.js";
 import { queryString } from "../shell/opening-client.js";
 import { groupBy } from "../widgets/group-by.js";
@@ -32,8 +33,8 @@ function queryAround(showings) {
   return {
     venue,
     hall: showings.every((it) => it.hall === hall) ? hall : null,
-    from: new Date(Math.min(...times)).toISOString(),
-    to: new Date(Math.max(...times)).toISOString(),
+    from: new Date(Math.min(...times) - LONG_FILM_MS).toISOString(),
+    to: new Date(Math.max(...times) + LONG_FILM_MS).toISOString(),
   };
 }
 

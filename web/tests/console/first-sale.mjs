@@ -59,7 +59,7 @@ async function publish(page, capture) {
   await capture(page, "prices");
   await page.click("[rel=next]");
 
-  await page.fill("[name=max_seats]", "8");
+  await waitForText(page, ".steps", "up to 8 each");
   await page.click('.steps [href$="step=publish"]');
   await waitForText(page, "[data-step=publish] h2", "Ready: 300 seats");
   await waitForText(page, "[data-step=publish]", "the sale begins: first come, first served");

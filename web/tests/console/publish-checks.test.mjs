@@ -72,7 +72,7 @@ test("a draft is blocked until each of its halls has prices", async () => {
   await closeContexts(context);
 });
 
-test("overlapping showings in a hall block publishing, and two films trigger a seat limit warning", async () => {
+test("overlapping showings in a hall block publishing, and two films raise the seat limit unless staff have set it", async () => {
   const { context, page } = await twoHallDraft();
   await priceEast(page);
   await page.click("[data-hall=east] [name=share-prices]");
@@ -97,6 +97,11 @@ test("overlapping showings in a hall block publishing, and two films trigger a s
   await assertBlocked(page, "Two showings overlap");
   await fillShowing(1, { starts: at("21:00") });
   assert.match(await publishHeading(page), /^Ready/);
+  await waitForText(page, ".warnings", "The limit of 8 seats per person counts the 2 films together");
+
+  await goToStep(page, "rules");
+  await page.fill("[name=max_seats]", "4");
+  await goToStep(page, "publish");
   await waitForText(page, ".warnings", "The limit of 4 seats per person counts the 2 films together");
   await closeContexts(context);
 });
@@ -115,7 +120,7 @@ test("a members-only rule, initial or in a later phase, blocks publishing withou
   await closeContexts(context);
 });
 
-// This test comes last, because its opening overlaps the other tests' drafts.
+// This test's opening overlaps the drafts of the tests above. The one below needs it.
 test("a draft without prices is published, and later imported into, only if staff say that their shop sets them", async () => {
   const { context, page } = await twoHallDraft("by-shop");
   await goToStep(page, "rules");
@@ -137,5 +142,19 @@ test("a draft without prices is published, and later imported into, only if staf
   await waitForText(page, "ul.fault", "“East” has seats without a price");
   await page.click("[name=shop_sets_prices]");
   await waitForText(page, ".schedule-preview", "New: 1");
+  await closeContexts(context);
+});
+
+test("a draft that starts two hours after another opening's showing without an end is published only after a question", async () => {
+  const { context, page } = await twoHallDraft("later");
+  for (const hall of ["west", "east"]) await page.fill(`[data-hall=${hall}] [name=starts]`, at("21:00"));
+  await priceEast(page);
+  await page.click("[data-hall=east] [name=share-prices]");
+  assert.doesNotMatch(await publishHeading(page), /Ready/);
+
+  await page.click("[name=publish]");
+  await waitForText(page, "dialog [data-warning=unknown-end]", "2 showings may overlap another");
+  await page.click("dialog [value=yes]");
+  await page.waitForSelector("dialog [name=link]");
   await closeContexts(context);
 });

@@ -343,3 +343,17 @@ test("an added showing does not give a plan's exact label as its reason, which w
   assert.equal(seat.reason, "pillar, as in another opening's seating plan");
   await closeContexts(context);
 });
+
+test("staff are asked before they add a showing two hours after one without an end", async () => {
+  const endless = showingOf("only", "Dune", "h1", inSeoul(DAY, "13:00"), { venue: "Pohang", ends_at: undefined });
+  await publishOpening(service, "pohang-w1", [endless]);
+
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "programme", opening: "pohang-w1", day: DAY });
+  await describeShowing(page, { film: "Dune", hall: "Hall 1", start: "15:00" });
+  await page.click("#add-showing [name=add]");
+  await waitForText(page, "dialog", "the earlier one has no end");
+  await confirmDialog(page);
+  await addedShowing(service, "pohang-w1", inSeoul(DAY, "15:00"));
+  await closeContexts(context);
+});

@@ -27,7 +27,9 @@ use super::size::{MAX_SHOWINGS_MB, ResultSize};
 use super::standards::Standards;
 use super::times::{LocalTimes, named_zone, wall_clock};
 use super::warnings::Warnings;
-use super::{Change, Hall, MAX_SHOWINGS, Programme, ScheduleCheck, ScheduleOptions, ScheduledShowing};
+use super::{
+    Change, Hall, MAX_SHOWINGS, Programme, ScheduleCheck, ScheduleLine, ScheduleOptions, ScheduledShowing,
+};
 use crate::cause::Cause;
 use crate::files::ImportError;
 
@@ -137,6 +139,7 @@ impl<'a> Comparison<'a> {
             if size.add(&line).is_err() {
                 return too_large();
             }
+            self.check_film(row.entry, &line);
             lines.push(line);
         }
 
@@ -189,6 +192,14 @@ impl<'a> Comparison<'a> {
         for row in rows.iter_mut().filter(|row| row.ends_at.is_none()) {
             let mut sources = [&in_file, &in_opening].into_iter();
             row.usual_end = sources.find_map(|times| times.end_of_row(row.entry, row.starts_at));
+        }
+    }
+
+    /// Refuses a new film whose title several films have. It would lack its age rating, and count for none of them.
+    fn check_film(&mut self, entry: &Entry, line: &ScheduleLine) {
+        let has_new_film = line.change == Change::New || line.fields.contains(&"title");
+        if has_new_film && entry.film.is_unidentified && line.showing.film_code.is_none() {
+            self.report_once(ImportError::new(Cause::AmbiguousFilm, &[&entry.title]), entry);
         }
     }
 

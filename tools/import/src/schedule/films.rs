@@ -175,6 +175,8 @@ pub(super) struct RowFilm {
     written_keys: Vec<String>,
     /// Whether the row has no code, and several films have its title.
     is_ambiguous: bool,
+    /// Like `is_ambiguous`, but also for the films that the programme knows. Each call of [`identify`] sets it anew.
+    pub(super) is_unidentified: bool,
     /// Whether the film with the row's code has other titles. The row may be another film with a wrong code.
     is_retitled: bool,
 }
@@ -183,7 +185,14 @@ impl RowFilm {
     pub(super) fn new(written: &Film, formats: Vec<String>) -> Self {
         let stated = written.with_each_title(|title| add_formats(title, &formats));
         let written_keys = stated.title_keys().collect();
-        Self { stated, formats, written_keys, is_ambiguous: false, is_retitled: false }
+        Self {
+            stated,
+            formats,
+            written_keys,
+            is_ambiguous: false,
+            is_unidentified: false,
+            is_retitled: false,
+        }
     }
 
     /// Returns `stated` with what it lacks from the first of `sources` that has it.
@@ -271,6 +280,7 @@ pub(super) fn identify(entries: &mut [Entry], programme: &Programme) -> Result<(
         }
 
         entry.film.is_retitled = row.is_retitled;
+        entry.film.is_unidentified = row.is_ambiguous && film_code.is_none();
         entry.title = title;
         entry.titles = titles;
         entry.film_code = film_code;

@@ -18,6 +18,7 @@ use super::draft_facts::keep_prices;
 use super::facts::Facts;
 use super::halls::VenuesInFile;
 use super::inputs::{ImportFiles, read_file};
+use super::later_weeks::LaterWeek;
 use super::next_opening::EarlierOpening;
 use super::other_openings::OtherOpening;
 use super::prepared_halls::{PreparedHalls, ScheduledHalls};
@@ -120,6 +121,8 @@ pub struct PlannedImport {
     pub requests: Vec<PlannedRequest>,
     /// For [`super::check_replaced_standards`].
     pub replaced_standards: Vec<ReplacedStandard>,
+    /// The openings that follow a change of the standard prices.
+    pub later_weeks: Vec<LaterWeek>,
 }
 
 impl PlannedImport {
@@ -260,6 +263,7 @@ impl<'a> PreparedImport<'a> {
         halls.notes.extend(halls.unused_files(&check));
         halls.notes.extend(preview::left_out_of_new_standard(&check, &halls.programme, now));
 
+        let later_weeks = LaterWeek::after_import(&check, &halls.programme, now);
         let summary = preview::summary(&check, &halls, &files.options);
         let new_halls = halls.describe_files(&check);
         let full_summary = format!("{summary}{new_halls}{}", preview::close_start_warnings(&check).concat());
@@ -293,6 +297,7 @@ impl<'a> PreparedImport<'a> {
             notes: halls.notes,
             requests,
             replaced_standards,
+            later_weeks,
         };
         if !planned.is_empty() {
             planned.import.preview.insert_str(0, &summary);

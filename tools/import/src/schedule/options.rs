@@ -136,6 +136,10 @@ pub struct ScheduleOptions {
     #[arg(long)]
     #[serde(default, deserialize_with = "deserialize_switch")]
     bands_only: bool,
+    /// With --new-standard, stop selling the ticket types that the price table leaves out.
+    #[arg(long)]
+    #[serde(skip)]
+    pub(super) withdraw_tickets: bool,
     /// Accept rows of the price table whose venue or hall matches no hall, although halls take their prices from it.
     #[arg(long)]
     #[serde(skip)]

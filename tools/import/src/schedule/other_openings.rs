@@ -56,7 +56,7 @@ pub(super) struct OtherShowing {
     pub(super) starts_at: Timestamp,
     #[serde(default, with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime)]
-    ends_at: Option<Timestamp>,
+    pub(super) ends_at: Option<Timestamp>,
     #[serde(default)]
     cancelled: bool,
     #[serde(default)]

@@ -1,7 +1,7 @@
 //! Finds the overlaps for which the writer would refuse a change (`usher_opening::occupancy`), so that a preview can
 //! report them first. Where a showing shares its hall, an overlap depends on the seats, and only the writer decides.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use usher_events::halls::{Period, is_overlap, occupied_periods};
 use usher_events::ids::OpeningId;
@@ -10,6 +10,9 @@ use usher_events::time::Timestamp;
 use super::halls::{Room, venue_key};
 use super::other_openings::{Occupancy, OtherShowing};
 use super::{Programme, ScheduledShowing};
+
+/// Few films are longer. The console's `occupancy.js` has the same value.
+const LONG_FILM_MS: i64 = 3 * 3_600_000;
 
 /// How a change concerns a showing. Of two showings, the later in this order gets the overlap.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,6 +26,37 @@ pub(super) enum Involvement {
 pub(super) enum Occupant<'a> {
     Own(&'a ScheduledShowing),
     Other(&'a OpeningId, &'a OtherShowing),
+}
+
+impl<'a> Occupant<'a> {
+    pub(super) fn title(self) -> &'a str {
+        match self {
+            Self::Own(showing) => &showing.title,
+            Self::Other(_, showing) => &showing.title,
+        }
+    }
+
+    pub(super) fn starts_at(self) -> Timestamp {
+        match self {
+            Self::Own(showing) => showing.starts_at,
+            Self::Other(_, showing) => showing.starts_at,
+        }
+    }
+
+    fn has_end(self) -> bool {
+        match self {
+            Self::Own(showing) => showing.ends_at.is_some(),
+            Self::Other(_, showing) => showing.ends_at.is_some(),
+        }
+    }
+}
+
+/// Two showings that follow each other in a hall. The `earlier` has no end, and may still be running.
+pub(super) struct UnknownEnd<'a> {
+    /// The one of them that is rescheduled.
+    pub(super) showing: &'a ScheduledShowing,
+    pub(super) earlier: Occupant<'a>,
+    pub(super) later: Occupant<'a>,
 }
 
 pub(super) struct Overlap<'a> {
@@ -98,6 +132,47 @@ pub(super) fn find_overlaps<'a>(
         }
     }
     overlaps
+}
+
+/// Returns the overlaps that the writer cannot rule out, because it assumes an hour for a showing without an end. Two
+/// showings of one change may be that close, because their author saw both.
+pub(super) fn find_unknown_ends<'a>(
+    programme: &'a Programme,
+    after: impl IntoIterator<Item = (&'a ScheduledShowing, Involvement)>,
+    room_of: impl Fn(&ScheduledShowing) -> Room,
+    now: Timestamp,
+) -> Vec<UnknownEnd<'a>> {
+    if programme.rehearsal {
+        return Vec::new();
+    }
+
+    let occupancy = Occupancy::new(&programme.other_openings);
+    let mut found = Vec::new();
+    for ((_, hall), slots) in slots(after, &room_of) {
+        let own = slots.iter().filter(|slot| !slot.showing.is_shared());
+        let mut in_hall = Vec::from_iter(own.map(|slot| (Occupant::Own(slot.showing), slot.involvement)));
+        for venue in BTreeSet::from_iter(slots.iter().map(|slot| &slot.venue)) {
+            let room = (venue.clone(), hall.clone());
+            let others = occupancy.slots_in(&room).iter().filter(|slot| !slot.showing.is_shared());
+            in_hall
+                .extend(others.map(|slot| (Occupant::Other(slot.opening, slot.showing), Involvement::None)));
+        }
+        in_hall.sort_by_key(|(occupant, _)| occupant.starts_at());
+
+        for pair in in_hall.array_windows() {
+            let [(earlier, _), (later, _)] = *pair;
+            let may_be_running = !earlier.has_end()
+                && later.starts_at() > now
+                && later.starts_at().ms_since(earlier.starts_at()) < LONG_FILM_MS;
+            if may_be_running
+                && let [(Occupant::Own(showing), Involvement::Rescheduled), (_, Involvement::None)]
+                | [(_, Involvement::None), (Occupant::Own(showing), Involvement::Rescheduled)] = *pair
+            {
+                found.push(UnknownEnd { showing, earlier, later });
+            }
+        }
+    }
+    found
 }
 
 /// Returns an entry for each of one hall's `slots`. `former` has the same showings before the change.

@@ -237,6 +237,7 @@ pub(super) fn describe(check: &ScheduleCheck, programme: &Programme, notes: &[St
 
 pub(super) fn warning(warning: &Warning) -> String {
     let remedy = match warning.kind {
+        WarningKind::UnknownEnd => "give the earlier showing an end",
         WarningKind::AfterSaleEnd => {
             "to sell until they start, move the opening's `closes_at` before it passes"
         }

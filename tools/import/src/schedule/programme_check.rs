@@ -9,7 +9,7 @@ use usher_events::time::{Timestamp, rfc3339};
 
 use super::halls::venue_key;
 use super::names::{ShownPlaces, hall_key};
-use super::overlaps::{Involvement, Occupant, find_overlaps};
+use super::overlaps::{Involvement, Occupant, find_overlaps, find_unknown_ends};
 use super::requests::{Batch, PlannedRequest};
 use super::running_times::RunningTimes;
 use super::size::{ResultSize, SizeError};
@@ -157,15 +157,17 @@ impl ProgrammeCheck {
         }
 
         warnings.check_sale_end(showings.iter());
-        let overlaps = overlaps(programme, &showings, &mut size, now)?;
+        let overlaps = overlaps(programme, &showings, &mut warnings, &mut size, now)?;
         let halls = hall_prices(&standards, &mut size)?;
         Ok(Self { warnings: warnings.finish(), requests, halls, overlaps })
     }
 }
 
+/// Returns the certain overlaps, and adds the possible ones to `warnings`.
 fn overlaps(
     programme: &Programme,
     added: &[ScheduledShowing],
+    warnings: &mut Warnings<'_>,
     size: &mut ResultSize,
     now: Timestamp,
 ) -> Result<Vec<OverlapDocument>, SizeError> {
@@ -180,7 +182,15 @@ fn overlaps(
     };
     let room_of = |it: &ScheduledShowing| (venue_key(it.venue.as_ref()), hall_key(&hall(it)));
 
-    Result::from_iter(find_overlaps(programme, after, room_of, now).into_iter().map(|overlap| {
+    let overlaps = find_overlaps(programme, after.clone(), room_of, now);
+    let mut reported = HashSet::<_>::from_iter(overlaps.iter().map(|it| &it.showing.showing));
+    for unknown in find_unknown_ends(programme, after, room_of, now) {
+        if reported.insert(&unknown.showing.showing) {
+            warnings.add(Concern::UnknownEnd, unknown.showing);
+        }
+    }
+
+    Result::from_iter(overlaps.into_iter().map(|overlap| {
         let (opening, showing, title) = match overlap.occupant {
             Occupant::Own(other) => (None, &other.showing, &other.title),
             Occupant::Other(opening, other) => (Some(opening.to_string()), &other.showing, &other.title),

@@ -6,7 +6,6 @@ mod problems;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::civil::Date;
 use usher_events::plan::Plan;
 use usher_events::prices::{PriceBasis, Prices};
 use usher_events::time::Timestamp;
@@ -14,9 +13,10 @@ use usher_halls::{StatedHall, price_list, short_list};
 use usher_text::user_text::escape_line;
 
 pub use self::options::RepricingOptions;
+use self::problems::Findings;
 pub use self::problems::check_prices;
-use self::problems::{Findings, LaterWeek};
 use super::inputs::EncodingNotes;
+use super::later_weeks::LaterWeek;
 use super::mistyped_bands::warn_of_mistyped_bands;
 use super::other_openings::{Occupancy, OtherOpening};
 use super::prepared_halls::PreparedHalls;
@@ -156,11 +156,21 @@ impl<'a> Repricing<'a> {
                 kept.extend(standard.upcoming(self.now).filter(|it| !own.contains_key(&it.showing)));
                 findings.check_bands(standard, standard.in_period(from, self.now));
             }
+            for (band, prices) in band_changes(standard, &own) {
+                let change = StandardChange { from, ..prices };
+                findings.later_weeks.extend(LaterWeek::find(
+                    standard,
+                    Some(band),
+                    &change,
+                    self.now,
+                    &occupancy,
+                ));
+            }
             repriced.extend(own.into_values());
 
             findings.add_hall(standard, change.as_ref());
             if let Some(change) = change {
-                findings.later_weeks.extend(self.later_weeks(standard, &change, &occupancy));
+                findings.later_weeks.extend(LaterWeek::find(standard, None, &change, self.now, &occupancy));
                 batch.change_standard(standard.hall, &change);
                 changed.push((standard, change));
             }
@@ -191,32 +201,6 @@ impl<'a> Repricing<'a> {
         let used = self.banded.values().map(|(band, _)| band);
         warn_of_mistyped_bands(used, &Vec::from_iter(repriced), standards, &mut warnings);
         warnings.finish().iter().map(preview::warning).collect()
-    }
-
-    /// Returns the openings that use the hall after this one's last showing, and after the first day of the `change`.
-    fn later_weeks(
-        &self,
-        standard: &HallStandard<'_>,
-        change: &StandardChange,
-        occupancy: &Occupancy<'_>,
-    ) -> Vec<LaterWeek> {
-        let room = standard.hall.room();
-        let last = standard.showings.last().map_or(self.now, |it| it.starts_at.max(self.now));
-        let mut first_days = BTreeMap::<_, Date>::new();
-        for slot in occupancy.slots_in(&room).iter().filter(|slot| slot.period.start > last) {
-            let day = standard.day_at(slot.period.start);
-            if Some(day) >= change.from {
-                first_days.entry(slot.opening).and_modify(|first| *first = day.min(*first)).or_insert(day);
-            }
-        }
-
-        let week = |(opening, day): (&_, _)| LaterWeek {
-            opening: Clone::clone(opening),
-            room: room.clone(),
-            day,
-            change: change.clone(),
-        };
-        first_days.into_iter().map(week).collect()
     }
 
     fn notes(
@@ -289,6 +273,18 @@ fn price_bands<'s>(
         }
     }
     Ok(priced)
+}
+
+/// Returns each band's old and new prices in the last of its showings that is `repriced`.
+fn band_changes<'s>(
+    standard: &HallStandard<'_>,
+    repriced: &'s BTreeMap<String, ScheduledShowing>,
+) -> BTreeMap<&'s String, StandardChange> {
+    BTreeMap::from_iter(standard.showings.iter().filter_map(|old| {
+        let new = repriced.get(&old.showing)?;
+        let band = new.band.as_ref()?;
+        Some((band, standard.hall.difference(standard.complete(&old.prices), standard.complete(&new.prices))))
+    }))
 }
 
 /// Returns `None` if there are no `items`.

@@ -1,11 +1,11 @@
 //! Compares a price table with the halls' standard prices, and decides which halls get new ones.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use jiff::civil::Date;
 use serde::Serialize;
 use usher_events::prices::Prices;
-use usher_halls::{levels_amounts, price_differences};
+use usher_halls::{levels_amounts, price_differences, short_list};
 use usher_text::user_text::escape_line;
 
 use super::options::TablePurpose;
@@ -196,4 +196,27 @@ pub(super) fn mixed_standards_problem<'a>(
 ) -> Option<String> {
     let amounts = escape_line(amounts_by_hall(&flattened(halls)));
     (!amounts.is_empty()).then(|| format!("{MIXED_STANDARDS} ({amounts})\n  {MIXED_STANDARDS_REMEDY}"))
+}
+
+/// Lists each ticket type with the categories in which it was sold and is not any more, as in `Prime Youth`.
+fn withdrawn_tickets(StandardChange { before, after, .. }: &StandardChange) -> Vec<String> {
+    let no_plan = Prices::default();
+    let tickets = before.ticket_types.iter().flat_map(|kind| {
+        let categories = before.category_prices.keys().chain(kind.category_prices.keys());
+        categories.map(move |category| (category, &kind.name))
+    });
+
+    tickets
+        .filter(|(category, kind)| {
+            before.sells(&no_plan, category, kind) && !after.sells(&no_plan, category, kind)
+        })
+        .map(|(category, kind)| format!("{category} {kind}"))
+        .collect()
+}
+
+pub(super) fn withdrawal_problem<'a>(changes: impl Iterator<Item = &'a StandardChange>) -> Option<String> {
+    let tickets =
+        escape_line(short_list(BTreeSet::from_iter(changes.flat_map(withdrawn_tickets)).into_iter()));
+    let remedy = "add them to the table, or confirm that with --withdraw-tickets";
+    (!tickets.is_empty()).then(|| format!("these tickets would no longer be sold: {tickets}\n  {remedy}"))
 }

@@ -21,6 +21,7 @@ const MAX_NAME_CHARS: usize = 100;
 #[schema(as = ScheduleWarningKind)]
 pub(super) enum WarningKind {
     // The most harmful comes first.
+    UnknownEnd,
     AfterSaleEnd,
     UncertainPrices,
     MistypedBand,
@@ -61,6 +62,7 @@ pub(super) struct Warning {
 /// The showings with one concern share a warning.
 #[derive(PartialEq, Eq)]
 pub(super) enum Concern {
+    UnknownEnd,
     AfterSaleEnd(Timestamp),
     UncertainPrices(PriceDoubt),
     MistypedBand { band: String, similar: String, differences: Vec<StandardChange> },
@@ -76,7 +78,10 @@ impl Concern {
         let count = count_with_noun(showings.len(), "showing", "showings");
         let new = |kind, cause: String| Warning {
             kind,
-            is_about_prices: !matches!(kind, WarningKind::AfterSaleEnd | WarningKind::OmittedDay),
+            is_about_prices: !matches!(
+                kind,
+                WarningKind::UnknownEnd | WarningKind::AfterSaleEnd | WarningKind::OmittedDay
+            ),
             message: format!("{cause}: {names}"),
             showings,
             band: None,
@@ -86,6 +91,10 @@ impl Concern {
         };
 
         match self {
+            Self::UnknownEnd => new(
+                WarningKind::UnknownEnd,
+                format!("{count} may overlap another in the same hall, because the earlier one has no end"),
+            ),
             Self::AfterSaleEnd(at) => {
                 let end = wall_clock(at, zone).strftime("%F %R");
                 new(WarningKind::AfterSaleEnd, format!("the sale ends for good on {end}, before {count}"))

@@ -23,6 +23,7 @@ export const en = {
       "the end “{0}” cannot apply to several starts. Write ranges like 10:00~11:50, or give a running time.",
     "unknown-showing": "one of your answers is about a showing that has changed since. Choose again.",
     "unknown-language": "the language of “{0}” is unclear. Head its column “English title” or “Korean title”.",
+    "ambiguous-film": "several films are called “{0}”. Give this one’s code under the heading Film code.",
     "unknown-film-code": "no film with the code “{0}” is known yet. Give its title under the heading Film.",
     "bad-date": "“{0}” is not a date. Write it like 2027-03-02.",
     "bad-time": "“{0}” is not a time. Write it like 19:30, 7:30 PM or 25:10, without a remark.",
@@ -49,6 +50,8 @@ export const en = {
     "overlap-with-kept":
       "this showing overlaps “{0}” at {1}, which stays as it is. Move or cancel that one first, or skip this one. A showing without an end counts as an hour long.",
     "overlap-with-other-opening": "this showing overlaps “{0}” at {1}, which the opening “{2}” sells in the same hall.",
+    "unknown-end":
+      "“{0}” at {1} has no end, and may still be running when “{2}” starts at {3}, in the same hall. Give it an end or a running time.",
     "staff-changed": "staff have changed “{0}” at {1}, and this row would make it “{2}” at {3}.",
     "which-purpose": "the price table’s standard prices differ from those of {0}. Choose what the table is for.",
     "incomplete-table": "one-off prices must cover every seat, but the price table lacks these in {0}: {1}",

@@ -123,6 +123,9 @@ export const en = {
   /** @param {string} showings */
   omittedDay: (showings) =>
     `The file has no row for the hall and day of ${showings}, which will be kept. Cancel or remove any that do not take place.`,
+  /** @param {string} showings */
+  unknownEnd: (showings) =>
+    `${showings} may overlap another in the same hall: they start less than three hours apart, and the earlier one has no end. Check its running time.`,
   warningsTitle: "Is this what you intend?",
   /** @param {string} action */
   anyway: (action) => `${action} anyway`,

@@ -107,6 +107,8 @@ export const ko = {
   lowerPrices: (showings) => `${showings}의 가격이 상영관의 일반 가격보다 낮습니다.`,
   omittedDay: (showings) =>
     `파일에 해당 상영관과 날짜의 줄이 없어 ${showings}를 그대로 둡니다. 상영하지 않는 회차는 직접 취소하거나 삭제하세요.`,
+  unknownEnd: (showings) =>
+    `${showings}가 같은 상영관의 다른 회차와 겹칠 수 있습니다. 시작 간격이 3시간 미만인데 앞 회차에 종료 시각이 없습니다. 상영 시간을 확인하세요.`,
   warningsTitle: "의도한 내용이 맞나요?",
   anyway: (action) => `그래도 ${action}`,
   continueAnyway: "그래도 계속",

@@ -73,10 +73,26 @@ async fn a_rise_or_a_cut_with_a_whole_week_lasts() {
         assert_eq!(chain.price_after("jeju-w1", 29).await, price, "the same week again");
 
         chain.write("prices.csv", &table(price + 100));
-        chain.amend("jeju-w2", &daily(15..=21), flags).unwrap();
+        let stop = chain.amend("jeju-w2", &daily(15..=21), flags).unwrap_err();
+        assert_says(&stop, "warning", &["would keep the old prices: `jeju-w1-next`, `jeju-w2-next`"]);
+        chain.amend("jeju-w2", &daily(15..=21), &format!("{flags} --leave-opening '*-next'")).unwrap();
         chain.amend("jeju-w2", &[film(22)], "").unwrap();
         assert_eq!(chain.price("jeju-w2", film(22)).await, price + 100, "an added week");
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_new_standard_withdraws_a_ticket_type_only_when_told_to() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_first_week().await;
+    chain.write("prices.csv", "Category,Adult (KRW),Senior (KRW)\nStandard,15000,7000\n");
+    let flags = "--prices prices.csv --new-standard";
+
+    let stop = chain.amend("jeju-w1", &[film(8)], flags).unwrap_err();
+    assert_says(&stop, "warning", &["no longer be sold: Standard Youth", "--withdraw-tickets"]);
+
+    chain.amend("jeju-w1", &[film(8)], &format!("{flags} --withdraw-tickets")).unwrap();
+    assert_eq!(chain.price("jeju-w1", film(8)).await, 15_000);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -103,6 +103,32 @@ async fn a_mistyped_venue_an_overlap_or_other_standard_prices_publish_no_venue()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_second_run_stops_for_another_end_of_the_sale_and_for_a_later_week_at_the_old_prices() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_hall_folder().await;
+    chain.publish_all("w1", &[film(1)], FIRST).unwrap();
+    chain.publish_all("w2", &[film(8)], "--apply").unwrap();
+
+    let error = chain.publish_all("w1", &[film(1)], "--closes-at 2036-04-05T00:00:00Z --apply").unwrap_err();
+    assert!(error.contains("another time than --closes-at"), "{error}");
+    chain.publish_all("w1", &[film(1)], "--closes-at 2036-04-01T20:00:00Z --apply").unwrap();
+
+    chain.write("prices.csv", &table(15_000));
+    let error = chain.publish_all("w1", &[film(1)], "--new-standard --apply").unwrap_err();
+    assert!(error.contains("would keep the old prices: `jeju-w2`"), "{error}");
+    assert_eq!(chain.price("jeju-w1", film(1)).await, 14_000);
+
+    chain
+        .run(
+            "",
+            "usher schedule reprice --url $URL --opening jeju-w2 --all-halls --prices prices.csv --apply",
+        )
+        .unwrap();
+    chain.publish_all("w1", &[film(1)], "--new-standard --apply").unwrap();
+    assert_eq!(chain.price("jeju-w1", film(1)).await, 15_000);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_refused_venue_is_named_while_the_others_stay_and_a_second_run_finishes_the_week() {
     let _permit = machine::light_permit().await;
     let chain = Chain::with_hall_folder().await;

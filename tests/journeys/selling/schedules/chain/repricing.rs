@@ -147,13 +147,30 @@ async fn a_rise_leaves_no_later_week_behind_unasked_and_changes_several_only_if_
     assert_eq!(chain.price("jeju-w1", film(1)).await, 14_000);
 
     let stop = rise("").unwrap_err();
-    assert_says(&stop, "warning", &["old standard prices: `jeju-w2` add", "--leave-opening"]);
+    assert_says(&stop, "warning", &["old prices: `jeju-w2` add", "--leave-opening"]);
     assert_says(&rise("--leave-opening jeju-w2").unwrap(), "note", &["other openings", "`jeju-w2`"]);
     assert_eq!(chain.price("jeju-w2", film(8)).await, 14_000);
 
     let both = rise("--opening 'jeju-*'").unwrap();
     assert_says(&both, "note", &["other openings that use the halls are not changed: `national` if"]);
     assert_eq!(chain.price("jeju-w2", film(8)).await, 15_000);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_rise_of_only_a_band_stops_for_the_later_weeks_that_have_that_band() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_first_week().await;
+    let [first, second] = [3, 8].map(|day| morning(film(day), "Morning"));
+    chain.amend("jeju-w1", &[first], BANDS_ONLY).unwrap();
+    chain.publish("jeju-w2", &[second], &format!("{NEXT_WEEK} {BANDS_ONLY}")).await.unwrap();
+    chain.publish("jeju-w3", &[film(15)], NEXT_WEEK).await.unwrap();
+    chain.write("prices.csv", &table(14_000).replace("9000,7000", "9500,7000"));
+
+    let stop = chain.run("jeju-w1", RISE).unwrap_err();
+    assert_says(&stop, "warning", &["old prices: `jeju-w2` add"]);
+
+    chain.run("jeju-w1", &format!("{RISE} --opening jeju-w2")).unwrap();
+    assert_eq!([chain.price("jeju-w1", first).await, chain.price("jeju-w2", second).await], [9_500; 2]);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -155,15 +155,20 @@ fn a_known_films_titles_get_the_rows_format() {
 }
 
 #[test]
-fn a_title_that_two_films_share_gives_a_row_neither_code() {
+fn a_new_showing_needs_its_code_if_two_films_share_its_title() {
     let known = json!([
         {"title": "Dune", "titles": {"ko": "사구"}, "film_code": "D84", "age_rating": "15"},
         {"title": "Dune", "titles": {"ko": "듄"}, "film_code": "D21", "age_rating": "12"},
     ]);
-    let rows = ["Dune,D84", "Dune,D21", "Dune,", "Dune,D99"];
-    let expected = ["Dune | ko: 사구 | D84 | 15", "Dune | ko: 듄 | D21 | 12", "Dune", "Dune | D99"];
+    let rows = ["Dune,D84", "Dune,D21", "Dune,D99"];
+    let expected = ["Dune | ko: 사구 | D84 | 15", "Dune | ko: 듄 | D21 | 12", "Dune | D99"];
     assert_eq!(read("Film,Film code", &rows, known.clone()), expected);
-    assert_eq!(read("Film", &["Dune", "듄"], known), ["Dune", expected[1]]);
+    assert_eq!(read("Film", &["듄"], known.clone()), [expected[1]]);
+    assert_eq!(read("Film", &["Dune"], known.clone()), ["AmbiguousFilm"]);
+
+    let mut opening = opening_with([json!({"title": "Dune"})]);
+    opening["films"] = known;
+    assert_eq!(films(&check(&file("Film", &["Dune"]), opening)), ["Dune"]);
 }
 
 #[test]

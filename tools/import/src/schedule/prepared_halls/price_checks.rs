@@ -13,6 +13,7 @@ use crate::schedule::halls::Room;
 use crate::schedule::options::TablePurpose;
 use crate::schedule::preview::PRICES_REMEDY;
 use crate::schedule::shared_prices::{SharedPrices, UnusedGroups, all_categories};
+use crate::schedule::standard_changes::withdrawal_problem;
 use crate::schedule::standards::Standards;
 use crate::schedule::{Hall, ImportFiles, ScheduleCheck, ScheduleError};
 
@@ -105,6 +106,9 @@ impl PreparedHalls {
         let purpose = files.options.table_purpose();
         let mut problems = self.doubts(check, purpose);
         problems.extend(self.outdated_prices(check, purpose));
+        problems.extend(
+            withdrawal_problem(check.standard_changes.iter()).filter(|_| !files.options.withdraw_tickets),
+        );
         problems.extend(self.unused_rows(check, files).filter(|_| !files.options.ignore_unused_rows));
         problems
     }

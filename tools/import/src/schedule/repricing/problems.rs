@@ -1,31 +1,21 @@
 //! The reasons to stop a price change before it begins. Some need all of its openings to be seen.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::BTreeSet;
 
-use jiff::civil::Date;
 use usher_events::ids::OpeningId;
-use usher_events::prices::{PriceBasis, Prices};
-use usher_halls::{Standard, StatedHall, have_conflicting_amounts};
+use usher_events::prices::PriceBasis;
 use usher_text::user_text::escape_line;
 
 use super::{PlannedRepricing, RepricingOptions, list_with_remedy};
 use crate::band_names::{band_key, is_misspelling};
 use crate::prices::{PlaceNames, PriceGroup};
-use crate::schedule::halls::{Room, venue_key};
-use crate::schedule::names::hall_key;
+use crate::schedule::later_weeks::{LaterWeek, left_behind_problem};
 use crate::schedule::shared_prices::UnusedGroups;
-use crate::schedule::standard_changes::{ReplacedStandard, StandardChange, mixed_standards_problem};
+use crate::schedule::standard_changes::{
+    ReplacedStandard, StandardChange, mixed_standards_problem, withdrawal_problem,
+};
 use crate::schedule::standards::HallStandard;
 use crate::schedule::{Hall, Programme, ScheduleError, ScheduledShowing};
-
-/// Another opening that uses a hall from `day` on, after the one that changes.
-#[derive(Debug)]
-pub(super) struct LaterWeek {
-    pub(super) opening: OpeningId,
-    pub(super) room: Room,
-    pub(super) day: Date,
-    pub(super) change: StandardChange,
-}
 
 /// What one opening contributes to [`check_prices`].
 #[derive(Debug, Default)]
@@ -95,41 +85,21 @@ impl Findings {
             currencies,
             "give a table in the halls' currency, and check its --currency",
         ));
-        self.problems.extend(list_with_remedy(
-            "these tickets would no longer be sold",
-            changes().filter(|_| !options.withdraw_tickets).flat_map(withdrawn_tickets),
-            "add them to the table, or confirm that with --withdraw-tickets",
-        ));
+        self.problems.extend(withdrawal_problem(changes()).filter(|_| !options.withdraw_tickets));
     }
-}
-
-/// Lists each ticket type with the categories in which it was sold and is not any more, as in `Prime Youth`.
-fn withdrawn_tickets(StandardChange { before, after, .. }: &StandardChange) -> Vec<String> {
-    let no_plan = Prices::default();
-    let tickets = before.ticket_types.iter().flat_map(|kind| {
-        let categories = before.category_prices.keys().chain(kind.category_prices.keys());
-        categories.map(move |category| (category, &kind.name))
-    });
-
-    tickets
-        .filter(|(category, kind)| {
-            before.sells(&no_plan, category, kind) && !after.sells(&no_plan, category, kind)
-        })
-        .map(|(category, kind)| format!("{category} {kind}"))
-        .collect()
 }
 
 impl PlannedRepricing {
     /// Returns the other openings that use the changed halls later.
-    pub fn later_openings(&self) -> impl Iterator<Item = &OpeningId> {
-        self.findings.later_weeks.iter().map(|week| &week.opening)
+    pub fn later_weeks(&self) -> &[LaterWeek] {
+        &self.findings.later_weeks
     }
 }
 
-/// Fails if a price may be wrong afterwards. `later` has the halls of the later openings that must not be left behind.
+/// Fails if a price may be wrong afterwards. `left_behind` are the later openings that would keep the old prices.
 pub fn check_prices(
     plans: &[(OpeningId, PlannedRepricing)],
-    later: &BTreeMap<OpeningId, Vec<StatedHall>>,
+    left_behind: &BTreeSet<OpeningId>,
     options: &RepricingOptions,
 ) -> Result<(), ScheduleError> {
     let all = || plans.iter().map(|(_, planned)| &planned.findings);
@@ -149,32 +119,6 @@ pub fn check_prices(
         );
     }
 
-    problems.extend(list_with_remedy(
-        "these later openings would keep the old standard prices",
-        left_behind(all().flat_map(|it| &it.later_weeks), later).into_iter().map(|id| format!("`{id}`")),
-        "add them with --opening, or confirm that with --leave-opening",
-    ));
+    problems.extend(left_behind_problem(left_behind, "add them with --opening"));
     ScheduleError::unless_empty(problems)
-}
-
-/// An opening with other prices for the hall, such as a national onsale, is not one of its weeks.
-fn left_behind<'a>(
-    weeks: impl Iterator<Item = &'a LaterWeek>,
-    later: &BTreeMap<OpeningId, Vec<StatedHall>>,
-) -> Vec<&'a OpeningId> {
-    let mut standards = HashMap::<_, Vec<&Standard>>::new();
-    for (opening, halls) in later {
-        for hall in halls {
-            let room = (venue_key(hall.venue.as_ref()), hall_key(&hall.name));
-            standards.entry((opening, room)).or_default().push(&hall.standard);
-        }
-    }
-
-    let is_left = |week: &&LaterWeek| {
-        standards.get(&(&week.opening, week.room.clone())).into_iter().flatten().any(|standard| {
-            let differs = |prices| have_conflicting_amounts([standard.on(week.day), prices].into_iter());
-            !differs(&week.change.before) && differs(&week.change.after)
-        })
-    };
-    weeks.filter(is_left).map(|week| &week.opening).collect()
 }

@@ -167,20 +167,21 @@ fn with_endless_showing() -> Value {
 }
 
 #[test]
-fn a_start_within_an_hour_of_a_showing_that_the_file_omits_is_an_overlap_if_the_earlier_has_no_end() {
+fn a_start_within_three_hours_of_a_showing_that_the_file_omits_needs_the_earlier_ones_end() {
     let mut opening = with_endless_showing();
     let errors = |times: &str, opening: &Value| {
         let check = answered(&format!("B,1,2027-03-02,{times}"), json!({}), opening);
         Vec::from_iter(check.faults.iter().map(|error| error.cause))
     };
-    for times in ["20:00", "18:00", "18:30,18:55"] {
+    for times in ["22:00", "16:00", "18:30,18:55"] {
         assert_eq!(errors(times, &opening), [], "{times}");
     }
-    for times in ["19:10", "19:10,21:00", "18:30"] {
-        assert_eq!(errors(times, &opening), [Cause::OverlapWithKept], "{times}");
+    for times in ["19:10", "19:10,21:00", "21:59,23:00", "18:30", "16:01"] {
+        assert_eq!(errors(times, &opening), [Cause::UnknownEnd], "{times}");
     }
     opening["sold"] = json!({});
-    assert_eq!(errors("19:10", &opening), [Cause::OverlapWithExisting]);
+    let asked = answered("B,1,2027-03-02,19:10", json!({}), &opening);
+    assert_eq!(offered(&asked), ["--remove-omitted true", "--keep plan-1-0302-1910"]);
     assert_eq!(
         changes(&answered("B,1,2027-03-02,19:10", json!({"remove_omitted": true}), &opening)),
         ["New"]

@@ -41,6 +41,26 @@ fn a_row_is_refused_if_another_opening_uses_its_venue_and_hall_at_that_time() {
 }
 
 #[test]
+fn only_a_new_start_beside_another_openings_showing_needs_an_end() {
+    let endless = |id, start| with(showing(id, id, 1, start), json!({"ends_at": null, "hall": "1"}));
+    let mut opening = published(json!([]));
+    opening["other_openings"] = in_spring(endless("Opera", "02 19:00"));
+    let import = |rows, opening: &Value| answered(rows, json!({}), opening);
+
+    let before = import("A,1,2027-03-02,17:00", &opening);
+    assert_eq!(outcome(&before), ["2 UnknownEnd"]);
+    assert_eq!(*before.faults[0].values, ["A", "2027-03-02 17:00", "Opera", "2027-03-02 19:00"]);
+    assert_eq!(outcome(&import("A,1,2027-03-02,21:00,23:00", &opening)), ["2 UnknownEnd"]);
+
+    let day = "A,1,2027-03-02,13:00\nB,1,2027-03-02,15:00\nC,1,2027-03-02,17:00,18:50\nA,2,2027-03-02,18:00";
+    assert_eq!(changes(&import(day, &opening)), ["New"; 4]);
+
+    opening["showings"] = json!([endless("A", "02 21:00")]);
+    assert_eq!(changes(&import("A,1,2027-03-02,21:00", &opening)), ["Unchanged"]);
+    assert_eq!(changes(&import("A,1,2027-03-02,21:00,23:00", &opening)), ["Changed ends_at"]);
+}
+
+#[test]
 fn a_published_overlap_stays_changeable_but_a_new_one_or_a_drafts_is_refused() {
     let own = json!([showing("a", "A", 1, "02 19:00"), showing("b", "B", 1, "02 20:00")]);
     let mut with_other_opening = published(json!([own[0]]));
