@@ -61,8 +61,12 @@ async fn upgrading_and_rolling_back_every_role_during_a_sale_loses_no_command() 
         }
         sale_goes_on().await;
 
-        let projectors = [&mut roles.projector, &mut second_projector];
-        for process in projectors.into_iter().chain(&mut roles.commands).chain([&mut roles.query]) {
+        let mut processes = vec![&mut roles.projector, &mut second_projector, &mut roles.query];
+        processes.extend(&mut roles.commands);
+        if program == old {
+            processes.reverse();
+        }
+        for process in processes {
             process.replace_with(program).await;
             process.ready().await;
             sale_goes_on().await;
