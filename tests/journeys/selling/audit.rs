@@ -316,8 +316,7 @@ async fn watch_reports_a_seat_that_was_booked_in_two_showings_with_one_external_
 
     let [host, guest, other] = schedule_three_openings(&usher).await;
     for (api, id) in [(&other, "performance-2"), (&host, "performance-1"), (&guest, "performance-1")] {
-        let body = Some(json!({"external_id": id}));
-        let changed = api.command(Method::PATCH, "/showings/evening", OPERATOR_KEY, body).await;
+        let changed = api.patch("/showings/evening", OPERATOR_KEY, json!({"external_id": id})).await;
         assert_eq!(changed.status, 200, "{changed:?}");
         sell_s1(api).await;
     }
