@@ -223,6 +223,7 @@ fn hall_commands() -> Vec<Command> {
     vec![
         Command::ChangeShowings(Box::new(ShowingBatch { add, change, ..ShowingBatch::default() })),
         Command::InheritNames { names: facts.names.clone() },
+        Command::InheritSeats { facts: Box::new(facts.clone()) },
         Command::StateHallFacts { facts: Box::new(facts) },
         Command::ServiceSeats { step: 1 },
     ]

@@ -45,7 +45,7 @@ async fn a_national_onsale_gets_the_venues_halls_and_broken_seats_but_not_their_
 
     let from_file = "publish --hall 'Jeju/Hall 1=hall.csv' --prices prices.csv --new-standard";
     chain.publish("from-file", &[evening(7)], from_file).await.unwrap();
-    assert_eq!(chain.blocked("from-file", evening(7)).await, [""; 0]);
+    assert_eq!(chain.blocked("from-file", evening(7)).await, ["A2"], "a hall from a file is the same hall");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

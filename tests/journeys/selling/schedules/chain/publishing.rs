@@ -139,7 +139,7 @@ async fn a_refused_venue_is_named_while_the_others_stay_and_a_second_run_finishe
     chain.write("week.csv", &schedule(&both(film(1))));
     let command = format!(
         "USHER_AUTH__OPERATOR_KEY={} usher schedule publish week.csv --url $URL --name w1 --prices prices.csv \
-         --opens-at 2036-03-01T00:00:00Z {FIRST}",
+         --opens-at 2036-03-01T10:00:00+09:00 {FIRST}",
         key["key"].as_str().unwrap()
     );
     let error = chain.run("", &command).unwrap_err();
