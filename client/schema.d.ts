@@ -574,8 +574,8 @@ export interface paths {
         /**
          * Download an extract of the log for auditors. Changes nothing.
          * @description The file has this opening's records and the public receipt keys, and no private key or other opening. Every
-         *     `usher audit` and `usher export` command accepts it as `--log`. It includes payment references and the reasons
-         *     that staff gave. If an error occurs after the response has begun, the transfer is aborted.
+         *     `usher audit` and `usher export` command accepts it as `--log`. It includes booking and payment references, and
+         *     the reasons that staff gave. If an error occurs after the response has begun, the transfer is aborted.
          */
         post: operations["download_extract"];
         delete?: never;
@@ -2784,6 +2784,12 @@ export interface components {
             policy: Record<string, unknown>;
             /**
              * Format: int32
+             * @description The `max_seats` for a programme of several films.
+             * @example 8
+             */
+            programme_max_seats: number;
+            /**
+             * Format: int32
              * @description The `cancel_until_s` that goes with a `payment` of `none`.
              * @example 0
              */
@@ -3111,7 +3117,7 @@ export interface components {
             /** @description The sheets, columns or units to choose from. */
             candidates?: components["schemas"]["MappingCandidate"][];
             /** @description The cause of an error, for clients that write their own messages. */
-            cause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-rows-for-hall" | "no-standard-rows" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "unknown-film-code" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "incomplete-table" | "which-purpose" | "band-for-other-standard" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "overlap-with-other-opening" | "unknown-showing" | "sold-showing" | "staff-changed" | (string & {});
+            cause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-rows-for-hall" | "no-standard-rows" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "unknown-film-code" | "ambiguous-film" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "incomplete-table" | "which-purpose" | "band-for-other-standard" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "overlap-with-other-opening" | "unknown-end" | "unknown-showing" | "sold-showing" | "staff-changed" | (string & {});
             /**
              * @description The file that contains the error.
              *
@@ -3135,7 +3141,7 @@ export interface components {
             values?: string[];
         };
         /** @description The cause of an error, for clients that write their own messages. */
-        FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-rows-for-hall" | "no-standard-rows" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "unknown-film-code" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "incomplete-table" | "which-purpose" | "band-for-other-standard" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "overlap-with-other-opening" | "unknown-showing" | "sold-showing" | "staff-changed" | (string & {});
+        FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-rows-for-hall" | "no-standard-rows" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "unknown-film-code" | "ambiguous-film" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "incomplete-table" | "which-purpose" | "band-for-other-standard" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "overlap-with-other-opening" | "unknown-end" | "unknown-showing" | "sold-showing" | "staff-changed" | (string & {});
         /** @description The kind of error in a plan file or price table. */
         FileFaultKind: "plan" | "encoding" | "table" | "name" | "twice" | "amount" | "currency" | "ambiguous" | "column" | "unit" | "sheet" | "schedule" | (string & {});
         /** @description A film in all its formats, or an event whose showings are named after their halls. */
@@ -6936,9 +6942,9 @@ export interface components {
             /**
              * @description What a warning is about. For a value that you do not know, show its `message`.
              *
-             *     Known values: `after-sale-end`, `uncertain-prices`, `mistyped-band`, `mixed-standards`, `outdated-table`, `outdated-band`, `lower-prices`, `omitted-day`.
+             *     Known values: `unknown-end`, `after-sale-end`, `uncertain-prices`, `mistyped-band`, `mixed-standards`, `outdated-table`, `outdated-band`, `lower-prices`, `omitted-day`.
              */
-            kind: "after-sale-end" | "uncertain-prices" | "mistyped-band" | "mixed-standards" | "outdated-table" | "outdated-band" | "lower-prices" | "omitted-day" | (string & {});
+            kind: "unknown-end" | "after-sale-end" | "uncertain-prices" | "mistyped-band" | "mixed-standards" | "outdated-table" | "outdated-band" | "lower-prices" | "omitted-day" | (string & {});
             /** @description The cause and the first showings, in English. */
             message: string;
             /** @description The ids of the showings, by start. */
@@ -6947,7 +6953,7 @@ export interface components {
             similar_band?: string | null;
         };
         /** @description What a warning is about. For a value that you do not know, show its `message`. */
-        ScheduleWarningKind: "after-sale-end" | "uncertain-prices" | "mistyped-band" | "mixed-standards" | "outdated-table" | "outdated-band" | "lower-prices" | "omitted-day" | (string & {});
+        ScheduleWarningKind: "unknown-end" | "after-sale-end" | "uncertain-prices" | "mistyped-band" | "mixed-standards" | "outdated-table" | "outdated-band" | "lower-prices" | "omitted-day" | (string & {});
         /** @description A showing, before or after an import. */
         ScheduledShowing: {
             age_rating?: string | null;
@@ -7491,14 +7497,14 @@ export interface components {
         };
         /** @description Changes to one of many showings. Omitted fields are unchanged. */
         ShowingChangeBody: {
-            /** @description The film's age rating; null removes it. So does a new `title`, unless this field is sent with it. */
+            /** @description The film's age rating; null removes it. Required with a new `title` if the showing has one. */
             age_rating?: string | null;
             /**
              * @description True cancels the showing: sales stop, every booking is cancelled, and the shop is notified to refund them.
              *     False resumes sales.
              */
             cancelled?: boolean;
-            /** @description The film's distributor; null removes it. So does a new `title`, unless this field is sent with it. */
+            /** @description The film's distributor; null removes it. Required with a new `title` if the showing has one. */
             distributor?: string | null;
             /**
              * Format: date-time
@@ -7507,7 +7513,7 @@ export interface components {
             ends_at?: string | null;
             /** @description The performance's id in your own system; null removes it. */
             external_id?: string | null;
-            /** @description The film's code; null removes it. So does a new `title`, unless this field is sent with it. */
+            /** @description The film's code; null removes it. Required with a new `title` if the showing has one. */
             film_code?: string | null;
             /** @description Set by schedule imports, to recognise what staff change later. Leave it out of other changes. */
             import_mark?: string | null;
@@ -7593,14 +7599,14 @@ export interface components {
         };
         /** @description Changes to a showing. Omitted fields are unchanged. */
         ShowingChanges: {
-            /** @description The film's age rating; null removes it. So does a new `title`, unless this field is sent with it. */
+            /** @description The film's age rating; null removes it. Required with a new `title` if the showing has one. */
             age_rating?: string | null;
             /**
              * @description True cancels the showing: sales stop, every booking is cancelled, and the shop is notified to refund them.
              *     False resumes sales.
              */
             cancelled?: boolean;
-            /** @description The film's distributor; null removes it. So does a new `title`, unless this field is sent with it. */
+            /** @description The film's distributor; null removes it. Required with a new `title` if the showing has one. */
             distributor?: string | null;
             /**
              * Format: date-time
@@ -7609,7 +7615,7 @@ export interface components {
             ends_at?: string | null;
             /** @description The performance's id in your own system; null removes it. */
             external_id?: string | null;
-            /** @description The film's code; null removes it. So does a new `title`, unless this field is sent with it. */
+            /** @description The film's code; null removes it. Required with a new `title` if the showing has one. */
             film_code?: string | null;
             /** @description Set by schedule imports, to recognise what staff change later. Leave it out of other changes. */
             import_mark?: string | null;
@@ -8021,6 +8027,11 @@ export interface components {
         SourceReport: {
             /** @example 3.1042 */
             as_of: string;
+            /**
+             * @description Whether the opening has bookings, and a showing that has not ended. An extract then needs
+             *     `include_valid_references`.
+             */
+            has_valid_references: boolean;
             /**
              * @description The 20 sources with the most active tickets, then up to 20 others that are exempt or blocked.
              * @example [
@@ -10652,8 +10663,9 @@ export interface operations {
                 /** @description Where the page starts: the `next` value of the previous page */
                 cursor?: string;
                 /**
-                 * @description List only the rows that changed after this point, in order of change. Pass `start`, or the `as_of` of an earlier
-                 *     read's last page. Not supported by the visitor list
+                 * @description List only the rows that changed after this point, in order of change. Pass `start`, or the `as_of` of the last page
+                 *     of an earlier read with this parameter. After a restore, that gets 422: begin again with `start`. Not supported by the
+                 *     visitor list
                  */
                 changed_after?: string;
                 /** @description Filter by the name of a sales channel. Not supported by the visitor list */
@@ -10723,7 +10735,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: the page size is out of range, or the list is too long for xlsx */
+            /** @description Problem `invalid`: the page size is out of range, the list is too long for xlsx, or `changed_after` is from before a restore */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -12800,7 +12812,10 @@ export interface operations {
     };
     download_extract: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Make the extract although its booking references still admit guests, as they do until the opening's last showing ends. */
+                include_valid_references?: boolean;
+            };
             header?: never;
             path: {
                 opening: string;
@@ -12856,6 +12871,15 @@ export interface operations {
             };
             /** @description Problem `extract-running`: an instance makes one extract at a time */
             409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid`: booking references still admit guests */
+            422: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -13393,8 +13417,9 @@ export interface operations {
                 /** @description Where the page starts: the `next` value of the previous page */
                 cursor?: string;
                 /**
-                 * @description List only the rows that changed after this point, in order of change. Pass `start`, or the `as_of` of an earlier
-                 *     read's last page. Not supported by the visitor list
+                 * @description List only the rows that changed after this point, in order of change. Pass `start`, or the `as_of` of the last page
+                 *     of an earlier read with this parameter. After a restore, that gets 422: begin again with `start`. Not supported by the
+                 *     visitor list
                  */
                 changed_after?: string;
                 /** @description Filter by the name of a sales channel. Not supported by the visitor list */
@@ -13464,7 +13489,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: the page size is out of range, or the list is too long for xlsx */
+            /** @description Problem `invalid`: the page size is out of range, the list is too long for xlsx, or `changed_after` is from before a restore */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -15101,8 +15126,9 @@ export interface operations {
                 /** @description Where the page starts: the `next` value of the previous page */
                 cursor?: string;
                 /**
-                 * @description List only the rows that changed after this point, in order of change. Pass `start`, or the `as_of` of an earlier
-                 *     read's last page. Not supported by the visitor list
+                 * @description List only the rows that changed after this point, in order of change. Pass `start`, or the `as_of` of the last page
+                 *     of an earlier read with this parameter. After a restore, that gets 422: begin again with `start`. Not supported by the
+                 *     visitor list
                  */
                 changed_after?: string;
                 /** @description Filter by the name of a sales channel. Not supported by the visitor list */
@@ -15172,7 +15198,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: the page size is out of range, or the list is too long for xlsx */
+            /** @description Problem `invalid`: the page size is out of range, the list is too long for xlsx, or `changed_after` is from before a restore */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -18663,8 +18689,9 @@ export interface operations {
                 /** @description Where the page starts: the `next` value of the previous page */
                 cursor?: string;
                 /**
-                 * @description List only the rows that changed after this point, in order of change. Pass `start`, or the `as_of` of an earlier
-                 *     read's last page. Not supported by the visitor list
+                 * @description List only the rows that changed after this point, in order of change. Pass `start`, or the `as_of` of the last page
+                 *     of an earlier read with this parameter. After a restore, that gets 422: begin again with `start`. Not supported by the
+                 *     visitor list
                  */
                 changed_after?: string;
                 /** @description Filter by the name of a sales channel. Not supported by the visitor list */
@@ -18734,7 +18761,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: the page size is out of range, or the list is too long for xlsx */
+            /** @description Problem `invalid`: the page size is out of range, the list is too long for xlsx, or `changed_after` is from before a restore */
             422: {
                 headers: {
                     [name: string]: unknown;
