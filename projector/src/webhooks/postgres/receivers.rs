@@ -17,6 +17,9 @@ const RENEWAL_INTERVAL: Duration = Duration::from_mins(1);
 /// A receiver counts as removed after this many renewals without it. That outlasts a projector's restart.
 const RENEWALS_UNTIL_REMOVED: u32 = 15;
 
+/// A receiver's name, its first registration, its prefixes and types, and whether a projector still has it.
+type ReceiverRow = (String, i64, Vec<String>, Vec<String>, bool);
+
 impl PostgresOutbox {
     pub(super) async fn register(&self, receiver: &Receiver) -> Result<(), OutboxError> {
         let upsert = sqlx::query(
@@ -37,7 +40,7 @@ impl PostgresOutbox {
         let query = sqlx::query_as(
             "SELECT name, since, prefixes, types, configured_at IS NOT NULL FROM usher_webhooks.receivers",
         );
-        let rows: Vec<(String, i64, Vec<String>, Vec<String>, bool)> = query.fetch_all(connection).await?;
+        let rows: Vec<ReceiverRow> = query.fetch_all(connection).await?;
 
         let subscriptions =
             rows.into_iter().filter_map(|(receiver, since, prefixes, types, is_configured)| {
