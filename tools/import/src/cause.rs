@@ -231,6 +231,8 @@ causes! {
         UnknownShowing => "the answer about `{}` matches no showing: check its id",
         SoldShowing => "`{}` at {} (seats booked or held: {}) would become `{}` at {}. Bookings: {}. Change it?",
         StaffChanged => "`{}` at {} was set or changed by staff, and the row (`{}` at {}) would change its {}. Change it?",
+        LostFilmDetails => "`{}` at {} would become `{}`, and lose its {}. If it is the same film, give those in the \
+            file. Is it another film?",
     }
 }
 

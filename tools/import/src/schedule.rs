@@ -323,8 +323,8 @@ struct ScheduleLine {
     #[schema(value_type = Vec<String>, example = json!(["ends_at"]))]
     fields: Vec<&'static str>,
     showing: ScheduledShowing,
-    /// The showing as the row would make it, if that affects booked or held seats or undoes a change by staff. Present
-    /// whether or not the change is accepted.
+    /// The showing as the row would make it, if that affects booked or held seats, undoes a change by staff, or removes
+    /// the film's code, age rating or distributor. Present whether or not the change is accepted.
     #[serde(skip_serializing_if = "Option::is_none")]
     proposed: Option<Box<ScheduledShowing>>,
     /// True if the showing keeps its own prices instead of getting the standard ones, because the file has no bands.

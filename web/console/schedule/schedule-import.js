@@ -58,7 +58,7 @@ const LAYOUT_CAUSES = [
 ];
 
 /** The questions that are asked about one showing, beside the preview. */
-const SHOWING_CAUSES = ["sold-showing", "staff-changed"];
+const SHOWING_CAUSES = ["sold-showing", "staff-changed", "lost-film-details"];
 
 /** @param {import("../plans/file-errors.js").Answers} [answers] */
 const purposeOf = (answers) => PURPOSES.find((purpose) => answers?.[purpose]);

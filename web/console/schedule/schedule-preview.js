@@ -35,7 +35,7 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {ScheduledShowing} showing As it would be afterwards
  * @property {(keyof typeof messages.fields)[]} [fields] The fields that change
  * @property {ScheduledShowing} [before] The showing as it is now
- * @property {ScheduledShowing} [proposed] The showing as the file has it, if seats are sold or staff have changed it
+ * @property {ScheduledShowing} [proposed] The showing as the file has it, if that needs an answer
  * @property {{bookings: number, seats: number}} [sales] Set if seats are booked or held
  * @property {boolean} [isOpenQuestion] Set if staff have yet to decide between the showing and `proposed`
  * @property {boolean} [isStaffChanged] Set if that is because they have changed the showing

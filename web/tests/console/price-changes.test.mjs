@@ -126,8 +126,17 @@ test("an import keeps what staff have changed, and asks once if the file changes
   const id = `h1-${day.slice(5).replace("-", "")}-1900`;
   const imported = await pollOpening(service, "week", `/showings/${id}`);
   assert.partialDeepStrictEqual(imported, { film_code: "20370002", age_rating: "12", price_basis: "standard" });
+
+  await choose("Night Train");
+  await waitForText(page, ".booked-showing", /Paper Moons → Night Train.*12 → none.*It is another film/);
+  assert.equal(await page.locator("[name=apply-schedule]:enabled").count(), 0);
+  await page.check(`[name=decision-${id}][value=change_showings]`);
+  await page.waitForSelector("[name=apply-schedule]:enabled");
+
   const { as_of: asOf } = await service.operate("PATCH", `week/showings/${id}`, {
     title: "Gala",
+    film_code: null,
+    age_rating: null,
     prices: costing(30_000),
   });
   await pollOpening(service, "week", `/halls?after=${asOf}`);

@@ -53,6 +53,7 @@ export const en = {
     "unknown-end":
       "“{0}” at {1} has no end, and may still be running when “{2}” starts at {3}, in the same hall. Give it an end or a running time.",
     "staff-changed": "staff have changed “{0}” at {1}, and this row would make it “{2}” at {3}.",
+    "lost-film-details": "“{0}” at {1} would become “{2}”, and lose its film code, age rating or distributor.",
     "which-purpose": "the price table’s standard prices differ from those of {0}. Choose what the table is for.",
     "incomplete-table": "one-off prices must cover every seat, but the price table lacks these in {0}: {1}",
     "band-for-other-standard":

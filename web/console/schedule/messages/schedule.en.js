@@ -82,6 +82,9 @@ export const en = {
   decisions: { keep_showings: "Leave it as it is", change_showings: "Change it, with its bookings" },
   /** @param {string} showings */
   undecided: (showings) => `Decide about ${showings} above first.`,
+  filmTitle: "Showings that would lose their film’s details",
+  filmHint: "If you are only correcting a title, give the film’s code, age rating and distributor in the file.",
+  filmDecisions: { keep_showings: "Leave it as it is", change_showings: "It is another film: change it" },
   staffChangedTitle: "Showings that staff have changed",
   staffChangedHint: "The file would replace what staff set by hand (now → file).",
   alsoStaffChanged: "Staff have changed this showing by hand.",

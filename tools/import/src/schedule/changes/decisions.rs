@@ -1,4 +1,5 @@
-//! Decides whether a row is applied. Each showing that has bookings, or that staff have changed, needs its own answer.
+//! Decides whether a row is applied. Each showing that has bookings, that staff have changed, or that would lose its
+//! film's details needs its own answer.
 
 use usher_events::prices::PriceBasis;
 use usher_events::time::Timestamp;
@@ -39,7 +40,9 @@ impl Comparison<'_> {
             StaffChange::None
         };
 
-        let is_proposed = affects_buyers || staff_change != StaffChange::None;
+        let lost_details =
+            lost_film_details(old, &proposal.showing).filter(|_| row.starts_at > now && !old.cancelled);
+        let is_proposed = affects_buyers || staff_change != StaffChange::None || lost_details.is_some();
         let proposed = is_proposed.then(|| Box::new(proposal.showing.clone()));
         let skipped = |change| ScheduleLine::new(row.entry.line, change, old.clone());
 
@@ -61,6 +64,9 @@ impl Comparison<'_> {
         } else {
             if is_sold_unanswered {
                 self.errors.push(self.sold_question(old, &proposal.showing, row));
+            }
+            if let Some(lost) = lost_details.filter(|_| !is_accepted) {
+                self.errors.push(self.film_question(old, &lost, row));
             }
             if keeps_staff_change {
                 self.errors.push(self.staff_question(old, &proposal, row));
@@ -192,6 +198,14 @@ impl Comparison<'_> {
         question(error, old, "change it, and keep its bookings", row)
     }
 
+    fn film_question(&self, old: &ScheduledShowing, lost: &str, row: &Placed<'_>) -> ImportError {
+        let error = ImportError::new(
+            Cause::LostFilmDetails,
+            &[&self.name(old, row), &start(old, row), &row.entry.title, &lost],
+        );
+        question(error, old, "it is another film", row)
+    }
+
     fn staff_question(&self, old: &ScheduledShowing, proposal: &Proposal, row: &Placed<'_>) -> ImportError {
         let new = &proposal.showing;
         let mut fields = proposal.fields.clone();
@@ -223,6 +237,22 @@ impl Comparison<'_> {
             self.errors.extend(unknown.map(|id| ImportError::new(Cause::UnknownShowing, &[id])));
         }
     }
+}
+
+/// Lists the details that `old` has and `new` lacks. Only the user knows whether a new title corrects a typo, which must
+/// keep them, or is another film.
+fn lost_film_details(old: &ScheduledShowing, new: &ScheduledShowing) -> Option<String> {
+    let details = [
+        ("film code", &old.film_code, &new.film_code),
+        ("age rating", &old.age_rating, &new.age_rating),
+        ("distributor", &old.distributor, &new.distributor),
+    ];
+    let lost =
+        Vec::from_iter(details.into_iter().filter_map(|(name, before, after)| match (before, after) {
+            (Some(value), None) => Some(format!("{name} `{value}`")),
+            _ => None,
+        }));
+    (!lost.is_empty()).then(|| lost.join(", "))
 }
 
 fn start(showing: &ScheduledShowing, row: &Placed<'_>) -> String {

@@ -202,7 +202,31 @@ fn an_existing_showing_gets_only_what_the_file_states() {
 fn a_showing_keeps_its_details_in_another_format_but_not_for_another_film() {
     let import = |row| overwrite("Film", row, opening_with([paper_moons()]));
     assert_eq!(import("Paper Moons (3D)"), ["Paper Moons (3D) | ko: 종이 달 (3D) | M1 | 12 | Lumen"]);
-    assert_eq!(import("Winter Train"), ["Winter Train"]);
+    assert_eq!(import("Winter Train"), ["LostFilmDetails"]);
+}
+
+#[test]
+fn a_new_title_that_would_remove_a_films_detail_is_asked_about() {
+    for (field, heading) in
+        [("film_code", "Film code"), ("age_rating", "Rating"), ("distributor", "Distributor")]
+    {
+        let import = |row: &str, mut options: Value, known: Value| {
+            options["time_zone"] = json!("Asia/Seoul");
+            options["staff_changes"] = json!("overwrite");
+            let mut opening = opening_with([json!({"title": "Night Trian", field: "18"})]);
+            opening["films"] = known;
+            films(&check_with(&file(&format!("Film,{heading}"), &[row]), options, opening))
+        };
+        let answered = |options| import("Night Train,", options, json!([]));
+
+        assert_eq!(answered(json!({})), ["LostFilmDetails"], "{field}");
+        assert_eq!(answered(json!({"change_showings": ["day-1"]})), ["Night Train"], "{field}");
+        assert_eq!(answered(json!({"keep_showings": ["day-1"]})), ["Night Trian | 18"], "{field}");
+        assert_eq!(import("Night Train,18", json!({}), json!([])), ["Night Train | 18"], "{field}");
+
+        let known = json!([{"title": "Night Train", field: "15"}]);
+        assert_eq!(import("Night Train,", json!({}), known), ["Night Train | 15"], "{field}");
+    }
 }
 
 #[test]
@@ -213,7 +237,8 @@ fn a_sold_showing_is_asked_about_if_its_row_has_another_code_or_another_title() 
         overwrite("Film,Film code", row, opening)
     };
 
-    for row in ["Paper Moons,M2", "Winter Train,M1", "겨울 기차,M1"] {
+    assert_eq!(import("Paper Moons,M2"), ["SoldShowing", "LostFilmDetails"]);
+    for row in ["Winter Train,M1", "겨울 기차,M1"] {
         assert_eq!(import(row), ["SoldShowing"], "{row}");
     }
     for row in ["Paper Moons,", "종이 달,M1", ",M1"] {
