@@ -121,6 +121,33 @@ async fn a_backup_restores_an_opening_after_disk_loss() {
 }
 
 #[tokio::test]
+async fn a_following_copy_prints_the_time_of_its_last_record_when_it_stops() {
+    let _permit = machine::light_permit().await;
+    let dir = tempfile::tempdir().unwrap();
+    let [data, standby, backup] =
+        ["data", "standby", "backup.usher"].map(|name| dir.path().join(name).display().to_string());
+    let environment = vec![
+        setting("USHER_DATA__DIR", &data),
+        setting("USHER_LOG__PARTITIONS", 4),
+        setting("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY),
+    ];
+    let mut usher = Process::start(&["serve"], &environment);
+    usher.ready().await;
+    let mut following =
+        Process::start(&["log", "copy", "--from", &data, "--to", &standby, "--follow"], &environment);
+    following.logged("up to date").await;
+
+    ApiClient::new(vec![usher.url()], usher.url(), "later").schedule(4, 4).await;
+    usher.stop().await;
+    following.stop().await;
+
+    let followed = following.output();
+    let (_, last_report) = followed.rsplit_once("records copied and verified").unwrap();
+    let backed_up = copy_successfully(&environment, &standby, &backup).await;
+    assert_eq!(time_of_newest_record(last_report), time_of_newest_record(&backed_up));
+}
+
+#[tokio::test]
 async fn invalid_log_copy_prints_a_one_line_error_and_creates_no_files() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();

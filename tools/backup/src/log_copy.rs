@@ -4,6 +4,7 @@ mod backup_file;
 mod error;
 mod file;
 mod integrity;
+mod newest;
 mod partial;
 mod plan;
 mod restore;
@@ -31,6 +32,7 @@ use usher_runtime::{RoleError, other_error};
 use self::backup_file::BackupFile;
 pub use self::error::Error;
 pub use self::integrity::Damage;
+use self::newest::TimedSource;
 use self::partial::PartialFile;
 use self::plan::CopyPlan;
 use self::side::CopyEndpoint;
@@ -274,7 +276,8 @@ impl CopySession {
             let from = &self.plan.from;
             let mut state = BackupState::default();
             from.read_state(&mut state, |kind| kind == StateKind::Outbox).await?;
-            self.copier.copy(reading.source()).await?;
+            let newest = &mut self.plan.expected.newest;
+            self.copier.copy(&mut TimedSource { source: reading.source(), newest }).await?;
             if let Some(backup) = &mut self.backup {
                 backup.keep_records();
                 backup.check_if_due()?;
