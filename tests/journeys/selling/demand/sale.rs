@@ -157,7 +157,7 @@ impl NationalSale {
         let choice = self.random.random_range(0..10);
 
         // A fan who knows that her venue is sold out can wait without entering.
-        if !(is_sold_out && choice == 0) {
+        if !(self.has_waits && is_sold_out && choice == 0) {
             self.enter(&fan).await;
         }
         match (is_sold_out, choice) {
