@@ -2,15 +2,7 @@
 // A national onsale in which Riverside in Seoul is sold out, except for a reserved wheelchair space.
 
 import { randomUUID } from "node:crypto";
-import {
-  HOUR_S,
-  inHours,
-  joinQueue,
-  oneSmallHall,
-  pollOpening,
-  waitForScene,
-  waitForState,
-} from "../support/index.mjs";
+import { HOUR_S, joinQueue, oneSmallHall, pollOpening, waitForScene, waitForState } from "../support/index.mjs";
 
 const VENUES = {
   Riverside: "Seoul",
@@ -26,6 +18,9 @@ const TINY_HALL = {
   zones: [{ rows: [{ row_number: "A", seats: SEATS.map((guid) => ({ seat_guid: guid, category: "All" })) }] }],
 };
 
+/** Showings count their hours from here, so that they share a business day whenever the tests run. */
+const MORNING_MS = new Date().setUTCHours(7, 0, 0, 0);
+
 /** @param {string} showing @param {string} venue @param {number} hours */
 export const showingAt = (showing, venue, hours) => ({
   showing,
@@ -33,7 +28,7 @@ export const showingAt = (showing, venue, hours) => ({
   venue,
   region: Reflect.get(VENUES, venue),
   plan: venue === "Riverside" ? "tiny" : "small",
-  starts_at: inHours(hours),
+  starts_at: new Date(MORNING_MS + hours * HOUR_S * 1_000).toISOString(),
 });
 
 /** Sells seats at the box office, and returns the booking's id.
