@@ -34,8 +34,8 @@ class MissingImageError(DeployError):
     """The image is not in its repository."""
 
 
-def refuse_older_format(ecs: Any, cluster: str, image: str, *, only_warn: bool) -> None:
-    """Raises, or only warns, if the cluster may have written events that `image` cannot read."""
+def check_older_format(ecs: Any, cluster: str, image: str, *, only_warn: bool) -> bool:
+    """Whether the cluster may have written events that `image` cannot read. If so, raises or only warns."""
     deployed = deployed_images(ecs, services(ecs, cluster, *ORDER))
     if reason := why_unreadable(cluster, deployed, image):
         if not only_warn:
@@ -44,6 +44,7 @@ def refuse_older_format(ecs: Any, cluster: str, image: str, *, only_warn: bool) 
                 "--allow-older-format if the log has no such event"
             )
         log_progress(f"WARNING: {reason}")
+    return reason is not None
 
 
 def why_unreadable(cluster: str, deployed: set[str], image: str, name: str = "this image") -> str | None:

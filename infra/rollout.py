@@ -1,6 +1,7 @@
 """Replaces the tasks of an environment's ECS services."""
 
 from collections.abc import Mapping
+from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
@@ -16,8 +17,8 @@ from tasks import (
     when_visible,
 )
 
-# Log readers are updated first, so that they understand the formats that new writers produce.
-ORDER = ("projector", "watch", "command", "query")
+# Readers of the log and of the views are updated first, so that they understand what new writers produce.
+ORDER = ("projector", "watch", "query", "command")
 # A new snapshot version replays the whole log, which can take over an hour for a year of a venue chain's sales.
 SNAPSHOT_TIMEOUT_S = 2 * 3600
 # Copying a year's log takes hours.
@@ -37,8 +38,21 @@ READ_ONLY_FIELDS = {
 }
 
 
-def release(ecs: Any, cluster: str, image: str, *, snapshots: bool = True, rollback: bool = True) -> None:
-    """Releases `image` with the newest settings. `rollback` lets ECS go back to the previous image after a failure."""
+@dataclass(frozen=True)
+class Strategy:
+    """How the services are replaced."""
+
+    # Whether ECS may go back to the previous image after a failure.
+    rollback: bool = True
+    # For an image of an older event format, whose readers must never run beside the newer writers.
+    reverse: bool = False
+
+
+UPGRADE = Strategy()
+
+
+def release(ecs: Any, cluster: str, image: str, strategy: Strategy = UPGRADE, *, snapshots: bool = True) -> None:
+    """Releases `image` with the newest settings."""
     services(ecs, cluster, "migrate", *ORDER)
     log_progress(f"{cluster}: {image}")
     try:
@@ -51,7 +65,7 @@ def release(ecs: Any, cluster: str, image: str, *, snapshots: bool = True, rollb
     update_backup(ecs, cluster, image)
     if snapshots:
         build_snapshots(ecs, cluster, image)
-    replace_services(ecs, cluster, image, fixed_counts(ecs, cluster), rollback=rollback)
+    replace_services(ecs, cluster, image, fixed_counts(ecs, cluster), strategy)
 
 
 def migrate(ecs: Any, cluster: str, image: str) -> None:
@@ -77,13 +91,14 @@ def fixed_counts(ecs: Any, cluster: str) -> dict[str, int]:
     return {name: int(count) for name in running if (count := tag_of(ecs, cluster, f"{name}-count"))}
 
 
-def replace_services(ecs: Any, cluster: str, image: str, counts: Mapping[str, int], *, rollback: bool) -> None:
+def replace_services(ecs: Any, cluster: str, image: str, counts: Mapping[str, int], strategy: Strategy) -> None:
     """Rolls out one service after the other, and sets the number of instances of those in `counts`."""
-    for name in ORDER:
+    for name in reversed(ORDER) if strategy.reverse else ORDER:
         [service] = services(ecs, cluster, name)
         count = {"desiredCount": counts[name]} if name in counts else {}
-        update(ecs, cluster, name, image, deploymentConfiguration=_with_rollback(service, enabled=rollback), **count)
-        if not rollback:
+        configuration = _with_rollback(service, enabled=strategy.rollback)
+        update(ecs, cluster, name, image, deploymentConfiguration=configuration, **count)
+        if not strategy.rollback:
             # ECS would now go back only as far as this image. This change starts no deployment.
             restored = _with_rollback(service, enabled=True)
             ecs.update_service(cluster=cluster, service=name, deploymentConfiguration=restored)

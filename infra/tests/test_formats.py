@@ -79,12 +79,12 @@ def test_the_images_label_is_the_newest_format_of_the_source() -> None:
 
 
 def test_a_failed_release_of_the_same_format_is_rolled_back_by_ecs_and_the_pipeline(registry: Registry) -> None:
-    old, ecs = registry.push(4), Ecs(failing="query")
+    old, ecs = registry.push(4), Ecs(failing="command")
     create_cluster(old)
     assert release(ecs, registry, registry.push(4, as_index=True)) == 1
-    assert ecs.rollbacks == ON and rollout.image_of(ecs, CLUSTER, "query") == old
+    assert ecs.rollbacks == ON and rollout.image_of(ecs, CLUSTER, "command") == old
     ecs.failing = None
-    assert release(ecs, registry, old) == 0 and rollout.image_of(ecs, CLUSTER, "command") == old
+    assert release(ecs, registry, old) == 0 and rollout.image_of(ecs, CLUSTER, "query") == old
 
 
 @pytest.mark.parametrize(("before", "after"), [(4, 5), (9, 10), (None, 4), (None, None)])
@@ -103,11 +103,11 @@ def test_rollback_is_off_only_during_a_release_that_may_raise_the_format(
 def test_after_a_failed_format_change_the_pipelines_rollback_is_refused_and_a_fix_is_not_rolled_back(
     registry: Registry, capsys: pytest.CaptureFixture[str], *, is_old_deployment_listed: bool
 ) -> None:
-    old, new, ecs = registry.push(4), registry.push(5), Ecs(failing="query")
+    old, new, ecs = registry.push(4), registry.push(5), Ecs(failing="command")
     create_cluster(old)
     assert release(ecs, registry, new) == 1 and "automatic rollback is off, so release a fix" in capsys.readouterr().err
     if not is_old_deployment_listed:
-        del ecs.deployments["query"][1:]
+        del ecs.deployments["command"][1:]
     assert release(ecs, registry, old) == 1 and not ecs.steps
     assert {rollout.image_of(ecs, CLUSTER, role) for role in rollout.ORDER} == {new}
     ecs.failing = None
@@ -126,6 +126,15 @@ def test_going_back_to_an_older_format_gives_the_reason_and_needs_confirmation(
     assert release(ecs, registry, old, "--allow-older-format") == 0
     assert re.search(f"WARNING: .*{reason}", capsys.readouterr().out)
     assert rollout.image_of(ecs, CLUSTER, "command") == old
+
+
+def test_going_back_to_an_older_format_replaces_the_writers_before_the_logs_readers(registry: Registry) -> None:
+    create_cluster(registry.push(5))
+    ecs = Ecs()
+    assert release(ecs, registry, registry.push(4), "--allow-older-format") == 0
+    assert ecs.steps[-4:] == ["command", "query", "watch", "projector"]
+    assert release(ecs, registry, registry.push(5), "--allow-older-format") == 0
+    assert ecs.steps[-4:] == ["projector", "watch", "query", "command"]
 
 
 def test_a_missing_or_mislabelled_image_is_refused_but_a_deleted_one_can_be_replaced(
@@ -186,7 +195,7 @@ def unreachable(action: str) -> Any:
     return mock.Mock(**{f"{action}.side_effect": EndpointConnectionError(endpoint_url="the primary")})
 
 
-@pytest.mark.parametrize("failing", ["migrate", "snapshot", "projector", "query"])
+@pytest.mark.parametrize("failing", ["migrate", "snapshot", "projector", "command"])
 def test_a_failed_release_says_what_the_standby_runs_and_going_back_restores_it(
     registry: Registry, failing: str, capsys: pytest.CaptureFixture[str]
 ) -> None:

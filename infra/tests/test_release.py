@@ -51,7 +51,7 @@ def deployed(role: str) -> tuple[str, str, str]:
 def test_release_updates_all_services_once_to_the_new_image_and_latest_settings(late: int) -> None:
     ecs = Ecs(late=late)
     rollout.release(ecs, CLUSTER, NEW)
-    assert ecs.steps == ["migrate", "snapshot", "projector", "watch", "command", "query"]
+    assert ecs.steps == ["migrate", "snapshot", "projector", "watch", "query", "command"]
     assert {deployed(role) for role in ("migrate", *rollout.ORDER)} == {(NEW, "new", "logs")}
 
 
@@ -184,7 +184,7 @@ def test_messages_name_the_place_that_a_task_logs_to(name: str, family: str, loc
 
 def test_release_to_an_empty_cluster_fails_and_lists_the_missing_services() -> None:
     boto3.client("ecs").create_cluster(clusterName="usher-dev")
-    with pytest.raises(tasks.DeployError, match="usher-dev has no service migrate, projector, watch, command, query"):
+    with pytest.raises(tasks.DeployError, match="usher-dev has no service migrate, projector, watch, query, command"):
         rollout.release(Ecs(), "usher-dev", NEW)
 
 
