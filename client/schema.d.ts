@@ -11146,7 +11146,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `seats-taken`, `booking-cancelled` or `exchange-unfinished` */
+            /** @description Problem `seats-taken`, `sale-over`, `booking-cancelled` or `exchange-unfinished` */
             409: {
                 headers: {
                     [name: string]: unknown;

@@ -288,7 +288,7 @@ struct MoveBody {
     responses(
         (status = 200, description = "The current booking", body = BookingResponse),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
-        (status = 409, description = "Problem `seats-taken`, `booking-cancelled` or `exchange-unfinished`"),
+        (status = 409, description = "Problem `seats-taken`, `sale-over`, `booking-cancelled` or `exchange-unfinished`"),
         (status = 422, description = "Problem `invalid`: the number of seats or their prices differ; \
             `unknown-seats`; `id-reused`")
     )
