@@ -132,12 +132,13 @@ async fn command_instances_of_both_releases_sell_side_by_side() {
             roles.commands[at].ready().await;
             sale.route_to(&roles.commands);
             versions[at] = version;
-            let expected: BTreeSet<_> =
-                roles.commands.iter().map(Process::url).zip(versions.map(str::to_owned)).collect();
-            until("both instances to own partitions", async || {
-                let owners = latest_takeovers(&roles, &deployment).await.into_iter();
-                owners.map(|takeover| (takeover.address, takeover.version)).collect::<BTreeSet<_>>()
-                    == expected
+            // Partitions move one at a time. Until the last has, a request may be forwarded to the other release.
+            until("each instance to own half of the partitions", async || {
+                let owners = latest_takeovers(&roles, &deployment).await;
+                roles.commands.iter().zip(versions).all(|(process, version)| {
+                    let own = owners.iter().filter(|it| it.address == process.url() && it.version == version);
+                    own.count() * 2 == owners.len()
+                })
             })
             .await;
             if versions.contains(&PREVIOUS_VERSION) {
