@@ -7,6 +7,9 @@ use std::sync::OnceLock;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use rustls::crypto::CryptoProvider;
+use rustls::crypto::aws_lc_rs::default_provider;
+use rustls::crypto::aws_lc_rs::kx_group::{SECP256R1, SECP384R1, X25519, X25519MLKEM768};
 use rustls::pki_types::CertificateDer;
 use rustls::{ClientConfig, RootCertStore};
 use tracing::warn;
@@ -53,7 +56,10 @@ fn to_pem(certificate: &[u8]) -> String {
 pub fn tls_client_config() -> Result<ClientConfig, rustls::Error> {
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(trusted_authorities().iter().cloned());
-    let provider = rustls::crypto::aws_lc_rs::default_provider();
+    // This is the browsers' order. rustls prefers P-384 to X25519, which costs a server without ML-KEM several times
+    // as much per handshake. A rehearsal would then overload a proxy that carries the real crowd.
+    let kx_groups = vec![X25519MLKEM768, X25519, SECP256R1, SECP384R1];
+    let provider = CryptoProvider { kx_groups, ..default_provider() };
     let config =
         ClientConfig::builder_with_provider(provider.into()).with_safe_default_protocol_versions()?;
     Ok(config.with_root_certificates(roots).with_no_client_auth())
@@ -84,6 +90,17 @@ mod tests {
         let read: Vec<_> = CertificateDer::pem_slice_iter(text.as_bytes()).collect::<Result<_, _>>().unwrap();
         assert_eq!(read, trusted_authorities());
         assert!(read.len() > 100, "the public root certificates must be trusted on every machine");
+    }
+
+    #[test]
+    fn a_server_without_ml_kem_gets_an_x25519_key_as_from_a_browser() {
+        let (config, name) = (tls_client_config().unwrap(), "tickets.example".try_into().unwrap());
+        let mut hello = Vec::new();
+        rustls::ClientConnection::new(config.into(), name).unwrap().write_tls(&mut hello).unwrap();
+
+        // A key share begins with its group and its length (RFC 8446, section 4.2.8).
+        let x25519_share = [0x00, 0x1d, 0x00, 0x20];
+        assert!(hello.windows(4).any(|bytes| bytes == x25519_share));
     }
 
     #[test]
