@@ -12,7 +12,8 @@ const MAX_LINES_PER_WINDOW: u32 = 10;
 /// Buyers ask why their own purchase failed, so this covers every refusal in an ordinary sale.
 const MAX_PURCHASE_LINES_PER_WINDOW: u32 = 200;
 
-/// Failures that share a limit, so that a flood of one kind does not hide another. Clients cannot invent kinds.
+/// A group of failed requests with its own limit on log lines, so that a flood of one kind does not hide another.
+/// No field holds text from the request, so the number of kinds is bounded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct FailureKind {
     /// Whether the request was a command on a hold or a booking.

@@ -145,7 +145,8 @@ async fn a_query_for_one_day_or_showing_does_not_read_the_other_showings_booking
 
     let before = rows_read_by_each(&analyst, &queries).await;
     execute_all(&database.pool, &[add_bookings(21, 400), "ANALYZE".to_owned()]).await;
-    // Each of the 20 openings has 380 more bookings. Postgres may now take another way to its 21 showings.
+    // Each of the 20 openings now has 380 more bookings, which the queries must not read. The allowance is for
+    // a new query plan, in which Postgres may read an opening's 21 showings again.
     for (query, rows) in rows_read_by_each(&analyst, &queries).await {
         let allowance = if query.contains("opening =") { 50 } else { 20 * 50 };
         assert!(

@@ -14,7 +14,7 @@ use crate::schedule::options::StaffChanges;
 use crate::schedule::times::wall_clock;
 use crate::schedule::{Change, ScheduleLine, ScheduledShowing, SoldShowings};
 
-/// A showing as a row would make it.
+/// The showing that would result from applying one row of the schedule file.
 struct Proposal {
     showing: ScheduledShowing,
     /// The fields that differ from the existing showing's.
