@@ -193,6 +193,8 @@ pub struct RuleChecker {
     writers_by_partition: HashMap<Partition, WriterInfo>,
     exchange_steps: ExchangeSteps,
     pub(crate) hall_sales: HallSales,
+    /// Other openings' showings that share an external id with the one opening that is audited.
+    unaudited_performances: HashMap<OpeningId, Performances>,
     totals: AuditTotals,
     violations: Vec<Violation>,
     violation_count: BTreeMap<Rule, u64>,
@@ -220,7 +222,7 @@ impl RuleChecker {
         };
 
         let mut check = EventCheck::new(recorded, writer, &mut self.totals);
-        tracked.performances.apply(recorded.opening, recorded.event, &tracked.sale);
+        tracked.performances.apply(recorded, &tracked.sale);
         self.hall_sales.apply(recorded, writer.is_before_0_10);
         tracked.sale.check_event(&mut check);
         tracked.last_event_at = check.at;
@@ -305,13 +307,6 @@ impl RuleChecker {
     /// They are not violations only because their writer reported a version before 0.4.0.
     pub fn short_admissions(&self) -> u64 {
         self.short_admissions
-    }
-
-    /// Returns the showings that share an external id. Call this after the whole log has been read.
-    pub fn duplicates(&self) -> Vec<DuplicateShowings> {
-        duplicates::find_duplicates(
-            self.openings.iter().map(|(opening, tracked)| (opening, &tracked.performances)),
-        )
     }
 
     /// Whether a seat exists and is not held, booked or blocked after the events so far.

@@ -308,7 +308,7 @@ async fn a_seat_sold_by_openings_of_two_partitions_fails_check_watch_and_both_re
 }
 
 #[tokio::test]
-async fn watch_reports_a_seat_that_was_booked_in_two_showings_with_one_external_id() {
+async fn a_seat_booked_in_two_showings_with_one_external_id_fails_check_watch_and_both_reports() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
@@ -322,9 +322,19 @@ async fn watch_reports_a_seat_that_was_booked_in_two_showings_with_one_external_
     }
     usher.stop().await;
 
+    let finding = format!("seat S1 was booked in both host/evening and {}/evening", guest.opening);
+    for (opening, is_concerned) in [("host", true), (&guest.opening, true), ("other", false)] {
+        let (code, printed) = run_audit(dir.path(), &format!("check --opening {opening}")).await;
+        assert_eq!(code, i32::from(is_concerned), "{opening}: {printed}");
+
+        let (code, printed) = run_audit(dir.path(), &format!("report --opening {opening} --json -")).await;
+        assert_eq!(code, i32::from(is_concerned), "{opening}: {printed}");
+        assert_eq!(printed.matches(&finding).count(), usize::from(is_concerned), "{opening}: {printed}");
+    }
+
     let mut watching =
         Process::start(&["audit", "watch", "--log", &dir.path().display().to_string()], &environment(&dir));
-    watching.logged(&format!("seat S1 was booked in both host/evening and {}/evening", guest.opening)).await;
+    watching.logged(&finding).await;
     let metrics = reqwest::get(format!("{}/metrics", watching.url())).await.unwrap().text().await.unwrap();
     assert!(metrics.contains("usher_rules_broken_total{rule=\"seats\"} 1\n"), "{metrics}");
 

@@ -285,7 +285,7 @@ pub(super) async fn compare_with_other_openings(
     audit: &mut LogValidator,
 ) -> Result<(), AuditError> {
     if open_if_extract(config, source)?.is_none() {
-        let mut search = RivalSearch::default();
+        let mut search = RivalSearch::new(audit);
         let mut exchanges = ExchangeComparison::new(audit);
         for_each_batch(config, source, |partition, records| {
             search.read(audit, partition, records);
@@ -297,6 +297,7 @@ pub(super) async fn compare_with_other_openings(
         if let Some(mut sales) = search.finish() {
             for_each_batch(config, source, |partition, records| sales.read(audit, partition, records))
                 .await?;
+            sales.finish(audit);
         }
     }
 

@@ -57,6 +57,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
         return Err(reading::no_records_error(&read.location, opening));
     }
     reading::compare_with_other_openings(config, source, &mut read.validator).await?;
+    read.validator.referee.check_duplicate_sales(opening);
 
     // A log that differs from the evidence still gets a report, but evidence that is itself invalid prevents
     // one.

@@ -28,9 +28,10 @@ impl Report<'_> {
 
 impl ReportPage<'_> {
     fn concerns_other_openings(&self) -> bool {
-        self.report.judge.referee.violations().iter().any(|violation| {
-            matches!(&violation.broken, ViolationKind::SeatSoldTwice { first, second, .. } if first.opening != second.opening)
-                || matches!(violation.broken, ViolationKind::Exchange { .. })
+        self.report.judge.referee.violations().iter().any(|violation| match &violation.broken {
+            ViolationKind::SeatSoldTwice { first, second, .. }
+            | ViolationKind::PerformanceSoldTwice { first, second, .. } => first.opening != second.opening,
+            broken => matches!(broken, ViolationKind::Exchange { .. }),
         })
     }
 

@@ -69,7 +69,8 @@ impl ReportPage<'_> {
         self.report.judge.referee.violations().iter().filter_map(|violation| {
             let (showing, seat) = match &violation.broken {
                 ViolationKind::SeatTwice { showing, seat, .. } => (showing, seat),
-                ViolationKind::SeatSoldTwice { seat, first, second, .. } => {
+                ViolationKind::SeatSoldTwice { seat, first, second, .. }
+                | ViolationKind::PerformanceSoldTwice { seat, first, second, .. } => {
                     (&[second, first].into_iter().find(|it| it.opening == violation.opening)?.showing, seat)
                 }
                 _ => return None,

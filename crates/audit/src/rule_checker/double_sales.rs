@@ -285,6 +285,12 @@ impl HallSales {
         violations
     }
 
+    /// Whether [`Self::take_violations`] has returned this double sale.
+    pub(super) fn is_reported(&self, seat: &SeatId, mut showings: [ShowingRef; 2]) -> bool {
+        showings.sort();
+        self.seat_numbers.get(seat).is_some_and(|seat| self.reported.contains(&(*seat, showings)))
+    }
+
     /// Also returns whether a verdict has to wait for more records.
     fn check_hall(
         &self,

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use hashbrown::HashSet;
 use serde::Serialize;
 use usher_events::event::{BookingExchanged, Event};
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
@@ -12,8 +13,10 @@ use usher_events::plan::Showing;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_events::venues::showings_in;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
+use usher_log::record::Offset;
 
 use super::sale::SaleState;
+use super::{RecordedEvent, RuleChecker, ViolationKind};
 
 /// The end time used for a booking that was not cancelled.
 const OPEN_ENDED_BOOKING_TIME: Timestamp = Timestamp(i64::MAX);
@@ -40,6 +43,9 @@ pub struct DoubleBooking {
     pub since: Timestamp,
     /// The two showings, in the order in which the seat was booked in them.
     pub showings: [ShowingRef; 2],
+    /// The record of each booking, in its opening's partition.
+    #[serde(skip)]
+    pub offsets: [Offset; 2],
 }
 
 /// Showings that share an external id, and therefore sell the same performance.
@@ -51,13 +57,28 @@ pub struct DuplicateShowings {
     pub double_bookings: Vec<DoubleBooking>,
 }
 
+/// From when to when a seat was booked.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct BookedPeriod {
+    from: Timestamp,
+    until: Timestamp,
+    /// The record that began the period.
+    offset: Offset,
+}
+
+impl BookedPeriod {
+    fn starting_with(recorded: RecordedEvent<'_>) -> Self {
+        Self { from: recorded.event.at(), until: OPEN_ENDED_BOOKING_TIME, offset: recorded.offset }
+    }
+}
+
 #[derive(Debug, Default)]
 struct Performance {
     external_id: String,
     /// Whether the showing is meant to sell all seats of its hall.
     is_on_sale: bool,
     /// The periods during which each seat was booked, since the showing got this external id.
-    booked_periods: BTreeMap<SeatId, Vec<(Timestamp, Timestamp)>>,
+    booked_periods: BTreeMap<SeatId, Vec<BookedPeriod>>,
 }
 
 /// The showings of one opening that have an external id.
@@ -69,25 +90,26 @@ pub(super) struct Performances {
 }
 
 impl Performances {
-    pub(super) fn apply(&mut self, opening: &OpeningId, event: &Event, sale: &SaleState) {
+    pub(super) fn apply(&mut self, recorded: RecordedEvent<'_>, sale: &SaleState) {
+        let RecordedEvent { opening, event, .. } = recorded;
         if let Event::OpeningScheduled(event) = event {
             self.is_rehearsal = event.is_rehearsal(opening);
         }
-        showings_in(event).iter().for_each(|showing| self.set_external_id(event.at(), showing, sale));
+        showings_in(event).iter().for_each(|showing| self.set_external_id(recorded, showing, sale));
 
         match event {
             Event::BookingConfirmed(event) => {
-                self.update_booked_seats(event.at, &event.showing, &[], &event.seats)
+                self.update_booked_seats(recorded, &event.showing, &[], &event.seats)
             }
             Event::BookingMoved(event) => {
-                self.update_booked_seats(event.at, &event.showing, &event.left, &event.taken)
+                self.update_booked_seats(recorded, &event.showing, &event.left, &event.taken)
             }
             Event::BookingCancelled(event) => {
-                self.update_booked_seats(event.at, &event.showing, &event.freed, &[])
+                self.update_booked_seats(recorded, &event.showing, &event.freed, &[])
             }
-            Event::BookingExchanged(BookingExchanged { at, old, new, .. }) => {
-                self.update_booked_seats(*at, &old.showing, &old.freed, &[]);
-                self.update_booked_seats(*at, &new.showing, &[], &new.seats);
+            Event::BookingExchanged(BookingExchanged { old, new, .. }) => {
+                self.update_booked_seats(recorded, &old.showing, &old.freed, &[]);
+                self.update_booked_seats(recorded, &new.showing, &[], &new.seats);
             }
             setup_events!() | queue_events!() | sale_events!() | writer_events!() => {}
         }
@@ -95,14 +117,14 @@ impl Performances {
 
     /// Records a showing's external id. Only the latest id counts, so that an operator can correct a wrong
     /// one.
-    fn set_external_id(&mut self, at: Timestamp, showing: &Showing, sale: &SaleState) {
+    fn set_external_id(&mut self, recorded: RecordedEvent<'_>, showing: &Showing, sale: &SaleState) {
         let known = self.showings.remove(&showing.showing);
         let Some(id) = showing.external_id.as_ref().filter(|_| !self.is_rehearsal) else { return };
         let booked = match known {
             Some(known) if known.external_id == *id => known.booked_periods,
             _ => sale
                 .booked_seats(&showing.showing)
-                .map(|seat| (seat.clone(), vec![(at, OPEN_ENDED_BOOKING_TIME)]))
+                .map(|seat| (seat.clone(), vec![BookedPeriod::starting_with(recorded)]))
                 .collect(),
         };
         let is_on_sale = !showing.cancelled && !showing.sale_ended && !showing.shares_hall;
@@ -112,26 +134,68 @@ impl Performances {
 
     fn update_booked_seats(
         &mut self,
-        at: Timestamp,
+        recorded: RecordedEvent<'_>,
         showing: &ShowingId,
         freed: &[SeatId],
         taken: &[SeatId],
     ) {
         let Some(Performance { booked_periods, .. }) = self.showings.get_mut(showing) else { return };
         for seat in freed {
-            if let Some((_, until)) = booked_periods.get_mut(seat).and_then(|times| times.last_mut()) {
-                *until = at;
+            if let Some(period) = booked_periods.get_mut(seat).and_then(|times| times.last_mut()) {
+                period.until = recorded.event.at();
             }
         }
         taken.iter().for_each(|seat| {
-            booked_periods.entry(seat.clone()).or_default().push((at, OPEN_ENDED_BOOKING_TIME))
+            booked_periods.entry(seat.clone()).or_default().push(BookedPeriod::starting_with(recorded))
         });
+    }
+}
+
+impl RuleChecker {
+    /// Returns the showings that share an external id. Call this after the whole log has been read.
+    pub fn duplicates(&self) -> Vec<DuplicateShowings> {
+        let audited = self.openings.iter().map(|(opening, tracked)| (opening, &tracked.performances));
+        find_duplicates(audited.chain(&self.unaudited_performances))
+    }
+
+    /// Returns the external ids of the audited openings' showings.
+    pub(crate) fn external_ids(&self) -> HashSet<String> {
+        let performances = self.openings.values().flat_map(|tracked| tracked.performances.showings.values());
+        performances.map(|performance| performance.external_id.clone()).collect()
+    }
+
+    /// Takes from `others` the showings that have one of the audited showings' external ids.
+    pub(crate) fn adopt_duplicates(&mut self, others: Self) {
+        let ids = self.external_ids();
+        for (opening, tracked) in others.openings {
+            let mut performances = tracked.performances;
+            performances.showings.retain(|_, performance| ids.contains(&performance.external_id));
+            self.unaudited_performances.insert(opening, performances);
+        }
+    }
+
+    /// Records a violation for each seat of `opening` that was also booked under the same external id, unless the
+    /// comparison of halls has found it. Call this once, last.
+    pub fn check_duplicate_sales(&mut self, opening: &OpeningId) {
+        for found in self.duplicates().into_iter().flat_map(|duplicate| duplicate.double_bookings) {
+            let DoubleBooking { seat, since, showings, offsets } = found;
+            let Some(own) = showings.iter().rposition(|showing| showing.opening == *opening) else {
+                continue;
+            };
+            if self.hall_sales.is_reported(&seat, showings.clone()) {
+                continue;
+            }
+
+            let [first, second] = showings;
+            let broken = ViolationKind::PerformanceSoldTwice { seat, first, second, since };
+            self.record_violation(offsets[own], opening, broken);
+        }
     }
 }
 
 /// Finds showings that share an external id. A showing that is cancelled, has ended its sale or shares its hall is
 /// reported only if a seat was booked in both.
-pub(super) fn find_duplicates<'a>(
+fn find_duplicates<'a>(
     openings: impl Iterator<Item = (&'a OpeningId, &'a Performances)>,
 ) -> Vec<DuplicateShowings> {
     let mut by_id = BTreeMap::<&str, BTreeMap<ShowingRef, &Performance>>::new();
@@ -158,20 +222,19 @@ fn double_bookings(showings: &BTreeMap<ShowingRef, &Performance>) -> Vec<DoubleB
     let mut by_seat = BTreeMap::<&SeatId, Vec<_>>::new();
     for (showing, performance) in showings {
         for (seat, times) in &performance.booked_periods {
-            by_seat
-                .entry(seat)
-                .or_default()
-                .extend(times.iter().map(|(from, until)| (*from, *until, showing)));
+            by_seat.entry(seat).or_default().extend(times.iter().map(|period| (*period, showing)));
         }
     }
     let overlaps = by_seat.into_iter().filter_map(|(seat, mut times)| {
         times.sort_unstable();
         let mut pairs = times.iter().zip(times.iter().skip(1));
-        let ((_, _, first), (since, _, second)) = pairs.find(|((_, until, _), (from, ..))| from < until)?;
+        let ((earlier, first), (later, second)) =
+            pairs.find(|((earlier, _), (later, _))| later.from < earlier.until)?;
         Some(DoubleBooking {
             seat: seat.clone(),
-            since: *since,
+            since: later.from,
             showings: [(*first).clone(), (*second).clone()],
+            offsets: [earlier.offset, later.offset],
         })
     });
     overlaps.collect()

@@ -133,6 +133,8 @@ pub enum ViolationKind {
         "seat {seat} was booked in both {first} and {second} from {since}, which are in one hall at one time"
     )]
     SeatSoldTwice { seat: SeatId, first: ShowingRef, second: ShowingRef, since: Timestamp },
+    #[error("seat {seat} was booked in both {first} and {second} from {since}, which share an external id")]
+    PerformanceSoldTwice { seat: SeatId, first: ShowingRef, second: ShowingRef, since: Timestamp },
     #[error("showing {showing} was put into the hall of {other} at the same time")]
     Overlap { showing: ShowingId, other: ShowingId },
     #[error("seat {seat} of {showing} was taken or put on sale while it was out of service")]
@@ -262,6 +264,7 @@ impl ViolationKind {
             }
             Self::SeatTwice { .. }
             | Self::SeatSoldTwice { .. }
+            | Self::PerformanceSoldTwice { .. }
             | Self::Overlap { .. }
             | Self::OutOfService { .. }
             | Self::NotForSale { .. }

@@ -1,8 +1,8 @@
-//! Reads what concerns an opening in the others, which may be in any partition: their sales in its halls, the other
-//! ends of its exchanges, and names.
+//! Reads what concerns an opening in the others, which may be in any partition: their sales in its halls or under its
+//! external ids, the other ends of its exchanges, and names.
 //!
-//! For the sales, the log is read twice more, so that memory does not grow with it: once to find the openings that have a showing at
-//! the same place and time, and, if there are any, once for their bookings. Their own rules are not checked.
+//! For the sales, the log is read twice more, so that memory does not grow with it: once to find the openings that have such a
+//! showing, and, if there are any, once for their bookings. Their own rules are not checked.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -69,16 +69,22 @@ impl Pass {
     }
 }
 
-/// Finds the openings that use a hall when the audited one does.
+/// Finds the openings that use a hall when the audited one does, or one of its external ids.
 #[derive(Debug, Default)]
 pub struct RivalSearch {
     pass: Pass,
     halls: HashMap<OpeningId, HallNames>,
+    external_ids: HashSet<String>,
     rivals: HashSet<OpeningId>,
 }
 
 impl RivalSearch {
-    /// Searches the next records of a partition. `audit` has read the whole opening.
+    /// `audit` has read the whole opening.
+    pub fn new(audit: &LogValidator) -> Self {
+        Self { external_ids: audit.referee.external_ids(), ..Self::default() }
+    }
+
+    /// Searches the next records of a partition.
     pub fn read(&mut self, audit: &LogValidator, partition: Partition, records: &[StoredRecord]) {
         for StoredRecord { record, .. } in self.pass.others(audit, partition, records) {
             let Some((opening, event)) = decode_unless_bulk(record) else { continue };
@@ -91,6 +97,7 @@ impl RivalSearch {
                 let hall =
                     halls.occupied_by(showing).map(|hall| HallKey::new(showing.venue.as_deref(), hall));
                 hall.is_some_and(|hall| audit.referee.hall_sales.is_used(&hall, &period))
+                    || showing.external_id.as_ref().is_some_and(|id| self.external_ids.contains(id))
             });
             self.rivals.extend(is_rival.then(|| opening.clone()));
         }
@@ -109,10 +116,12 @@ pub struct RivalSales {
     rivals: HashSet<OpeningId>,
     /// The partitions whose current writer is of a release before 0.10.0.
     of_earlier_release: HashSet<Partition>,
+    /// Follows the rivals' bookings. Only what it knows of their external ids is used.
+    checker: RuleChecker,
 }
 
 impl RivalSales {
-    /// Reads the next records of a partition. Call [`LogValidator::finish`] after the last.
+    /// Reads the next records of a partition. Call [`Self::finish`] after the last.
     pub fn read(&mut self, audit: &mut LogValidator, partition: Partition, records: &[StoredRecord]) {
         let records = self.pass.others(audit, partition, records);
         let sales = &mut audit.referee.hall_sales;
@@ -128,11 +137,17 @@ impl RivalSales {
                 let actor = &record.headers.actor;
                 let recorded = RecordedEvent { partition, offset: *offset, opening, actor, event: &event };
                 sales.apply(recorded, self.of_earlier_release.contains(&partition));
+                self.checker.check_event(recorded);
             } else if let Event::WriterClaimed(claim) = &*event {
                 self.of_earlier_release.remove(&partition);
                 self.of_earlier_release.extend(is_before_minor(&claim.version, 10).then_some(partition));
             }
         }
+    }
+
+    /// Adds the showings that share an external id with the audited opening. Call [`LogValidator::finish`] next.
+    pub fn finish(self, audit: &mut LogValidator) {
+        audit.referee.adopt_duplicates(self.checker);
     }
 }
 
