@@ -7,7 +7,7 @@ use axum::http::request::Parts;
 use usher_events::metadata::Metadata;
 
 /// The longest query string whose statements count. It bounds the writer's work, and lets a statement fit into the
-/// headers of a forwarded batch. A venue's name of up to 450 Hangul syllables fits.
+/// headers of a forwarded batch. The longest venue fits in any script.
 const MAX_QUERY_BYTES: usize = 4 * 1024;
 
 /// Describes the query parameter `method`, which [`Stated`] reads.
@@ -47,5 +47,19 @@ impl<S: Send + Sync> FromRequestParts<S> for Stated {
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
         Ok(Self::from_query(parts.uri.query().unwrap_or_default()))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use usher_events::limits::MAX_VENUE_CHARS;
+
+    use super::*;
+
+    #[test]
+    fn the_longest_venue_in_the_widest_characters_can_be_stated() {
+        let stated = Stated(Metadata::from_members([("venue".to_owned(), "🎬".repeat(MAX_VENUE_CHARS))]));
+
+        assert_eq!(Stated::from_query(&stated.to_query()), stated);
     }
 }

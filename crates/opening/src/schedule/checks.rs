@@ -3,7 +3,7 @@
 use garde::Validate;
 use jiff::tz::TimeZone;
 use usher_events::event::Beacon;
-use usher_events::limits::{MAX_LANGUAGES, MAX_SHOWINGS, MAX_TEXT_CHARS};
+use usher_events::limits::{MAX_LANGUAGES, MAX_SHOWINGS, MAX_TEXT_CHARS, MAX_VENUE_CHARS};
 use usher_events::plan::{Plan, Showing, Titles};
 use usher_events::policy::{Join, Policy};
 use usher_events::prices::PriceBasis;
@@ -49,6 +49,9 @@ pub(crate) fn check_showing(path: &str, showing: &Showing) -> Result<(), Refusal
     }
     if let Some(PriceBasis::Band(band)) = &showing.price_basis {
         check_text(&field("price_basis.band"), band)?;
+    }
+    if showing.venue.as_ref().is_some_and(|venue| venue.chars().count() > MAX_VENUE_CHARS) {
+        return Err(Refusal::invalid(field("venue"), format!("longer than {MAX_VENUE_CHARS} characters")));
     }
 
     let texts = [

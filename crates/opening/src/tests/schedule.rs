@@ -52,6 +52,7 @@ fn an_invalid_schedule_is_refused_with_the_field() {
     };
     refused("title", |request| request.title = " ".to_owned());
     refused("title", |request| request.title = "x".repeat(2_001));
+    refused("showings[0].venue", |request| request.showings[0].venue = Some("관".repeat(301)));
     refused("closes_at", |request| request.closes_at = OPENS_AT);
     refused("closes_at", |request| {
         request.opens_at = at(-9_000);

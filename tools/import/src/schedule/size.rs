@@ -2,7 +2,7 @@
 //! otherwise take all memory.
 
 use serde::Serialize;
-use usher_events::limits::{MAX_SHOWINGS, MAX_TEXT_CHARS};
+use usher_events::limits::{MAX_SHOWINGS, MAX_TEXT_CHARS, MAX_VENUE_CHARS};
 
 use super::Programme;
 use super::template::limits::names_in;
@@ -18,6 +18,8 @@ pub enum SizeError {
     TooMany,
     #[error("longer than {MAX_TEXT_CHARS} characters: shorten the name that starts with `{0:.20}`")]
     LongName(String),
+    #[error("longer than {MAX_VENUE_CHARS} characters: shorten the venue that starts with `{0:.20}`")]
+    LongVenue(String),
     #[error("the showings exceed {MAX_SHOWINGS_MB} MB with their names and prices: add fewer at once")]
     TooLarge,
 }
@@ -27,10 +29,13 @@ pub fn check_programme_size(programme: &Programme) -> Result<(), SizeError> {
     if programme.halls.len().max(programme.showings.len()) > MAX_SHOWINGS {
         return Err(SizeError::TooMany);
     }
-    let places = programme
-        .halls
-        .iter()
-        .flat_map(|hall| [hall.venue.as_ref(), hall.shown_venue(), hall.region(), hall.time_zone()]);
+    let mut venues = programme.halls.iter().filter_map(|hall| hall.venue.as_ref());
+    if let Some(venue) = venues.find(|venue| venue.chars().nth(MAX_VENUE_CHARS).is_some()) {
+        return Err(SizeError::LongVenue(venue.clone()));
+    }
+
+    let places =
+        programme.halls.iter().flat_map(|hall| [hall.shown_venue(), hall.region(), hall.time_zone()]);
     let regions = programme.showings.iter().filter_map(|showing| showing.region.as_deref());
     check_name_lengths(names_in(programme).chain(places.flatten().map(String::as_str)).chain(regions))
 }

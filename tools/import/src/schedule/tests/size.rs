@@ -6,7 +6,12 @@ use crate::schedule::size::{SizeError, check_programme_size};
 
 #[test]
 fn a_name_that_every_new_showing_would_repeat_is_at_most_as_long_as_an_openings_text() {
-    for pointer in ["/halls/0/plan", "/halls/0/venue", "/halls/0/categories/0", "/showings/0/region"] {
+    for (pointer, limit) in [
+        ("/halls/0/plan", 2_000),
+        ("/halls/0/venue", 300),
+        ("/halls/0/categories/0", 2_000),
+        ("/showings/0/region", 2_000),
+    ] {
         let is_too_large = |length: usize| {
             let mut programme = json!({
                 "halls": [{"plan": "a", "name": "A", "venue": "Yongsan", "categories": ["Prime"]}],
@@ -16,7 +21,7 @@ fn a_name_that_every_new_showing_would_repeat_is_at_most_as_long_as_an_openings_
             *programme.pointer_mut(pointer).unwrap() = "관".repeat(length).into();
             check_programme_size(&serde_json::from_value(programme).unwrap()).is_err()
         };
-        assert_eq!([2_000, 2_001].map(is_too_large), [false, true], "{pointer}");
+        assert_eq!([limit, limit + 1].map(is_too_large), [false, true], "{pointer}");
     }
 }
 
