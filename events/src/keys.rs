@@ -65,6 +65,7 @@ impl KeyAction {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct SalesPause {
     last_begun: u32,
+    begun_at: Timestamp,
     last_ended: u32,
     ended_at: Timestamp,
 }
@@ -73,7 +74,9 @@ impl SalesPause {
     /// Applies `change`, if it concerns the pause.
     pub fn apply(&mut self, change: &KeyChange) {
         match change.action {
-            KeyAction::SalesPaused { pause } => self.last_begun = self.last_begun.max(pause),
+            KeyAction::SalesPaused { pause } if pause > self.last_begun => {
+                (self.last_begun, self.begun_at) = (pause, change.at);
+            }
             KeyAction::SalesResumed { pause } if pause > self.last_ended => {
                 (self.last_ended, self.ended_at) = (pause, change.at);
             }
@@ -91,9 +94,19 @@ impl SalesPause {
         self.ended_at
     }
 
-    /// The action that pauses sales, unless they are paused.
-    pub fn action_to_begin(self) -> Option<KeyAction> {
-        (!self.is_active()).then_some(KeyAction::SalesPaused { pause: self.last_ended.saturating_add(1) })
+    /// When the last pause began, or 0 if none has.
+    pub fn begun_at(self) -> Timestamp {
+        self.begun_at
+    }
+
+    /// The number of the last pause, or 0 if there has been none.
+    pub fn number(self) -> u32 {
+        self.last_begun.max(self.last_ended)
+    }
+
+    /// The action that begins a new pause, even during another one.
+    pub fn action_to_begin(self) -> KeyAction {
+        KeyAction::SalesPaused { pause: self.number().saturating_add(1) }
     }
 
     /// The action that resumes sales, if they are paused.

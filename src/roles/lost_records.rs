@@ -222,9 +222,6 @@ async fn pause_sales(store: &KeyStore) -> Result<(), RoleError> {
             "cannot pause sales, because the key store is empty: run `usher migrate` with kafka.brokers set",
         )
     })?;
-    if register.sales_pause().is_active() {
-        return Ok(());
-    }
 
     register.pause_sales("projector lost-records");
     let stored = store.merge(&register).await;

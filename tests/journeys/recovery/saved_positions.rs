@@ -51,3 +51,35 @@ async fn a_saved_changed_after_survives_a_restart_but_is_refused_after_each_rest
         assert_must_start_again(&changed_bookings(&gala, &saved).await);
     }
 }
+
+#[tokio::test]
+async fn a_changed_after_from_a_pause_survives_a_restart_but_is_refused_after_another_restore() {
+    let _permit = machine::light_permit().await;
+    let mut site = OperatorShell::with_operator_key();
+    let usher = site.start_serve().await;
+    usher.api_client("gala").schedule_in(0, 9, 5).await;
+    usher.stop().await;
+    site.run("usher log copy --from data --to selling.usher");
+    site.run("rm -r data; usher log copy --from selling.usher --to data");
+    site.run("usher log copy --from data --to paused.usher");
+
+    for backup in ["selling.usher", "paused.usher", "paused.usher"] {
+        let usher = site.start_serve().await;
+        let saved = once_ready(&usher.api_client("gala"), "start").await.as_of();
+        usher.stop().await;
+        let usher = site.start_serve().await;
+        assert_eq!(once_ready(&usher.api_client("gala"), &saved).await.status, 200);
+        usher.stop().await;
+
+        site.run(&format!("rm -r data; usher log copy --from {backup} --to data"));
+        let usher = site.start_serve().await;
+        assert_must_start_again(&once_ready(&usher.api_client("gala"), &saved).await);
+        usher.stop().await;
+    }
+}
+
+/// Like [`changed_bookings`], once the views have the opening.
+async fn once_ready(client: &ApiClient, parameters: &str) -> ApiResponse {
+    until("the opening", async || changed_bookings(client, "start").await.status == 200).await;
+    changed_bookings(client, parameters).await
+}

@@ -295,8 +295,9 @@ impl CopySession {
 
             self.plan.restores_outbox |=
                 self.plan.state.webhooks.is_none() && !from.shares_database(&self.plan.to);
+            let source_pause = state.register.sales_pause();
             state.merge(&self.plan.state)?;
-            restore::keep_paused(&self.plan, options, &mut state.register);
+            restore::keep_paused(&self.plan, options, source_pause, &mut state.register);
 
             let records = self.copier.summary().records;
             let is_due = is_last || records - records_at_trailer >= MAX_RECORDS_BETWEEN_TRAILERS;

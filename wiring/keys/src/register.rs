@@ -122,11 +122,10 @@ impl KeyRegister {
         changes.map(|(action, act)| KeyChange { at: act.at, by: act.by.clone(), action: action.clone() })
     }
 
-    /// Stops sales to visitors and channels until an operator resumes them.
+    /// Stops sales to visitors and channels until an operator resumes them. If they are paused already, this still
+    /// begins a new pause, which tells the readers of lists that more records may be lost.
     pub fn pause_sales(&mut self, by: &str) {
-        if let Some(action) = self.sales_pause().action_to_begin() {
-            self.record(action, by);
-        }
+        self.record(self.sales_pause().action_to_begin(), by);
     }
 
     pub fn resume_sales(&mut self, by: &str) {

@@ -22,15 +22,17 @@ const EPOCH_PARTITION: Partition = Partition::MAX;
 
 /// Tells the positions from before a restore from those after it, since a restored log reuses the lost offsets.
 ///
-/// It is 0 until the first restore. It changes when sales are paused, and again when they are resumed, because a view
-/// may still have the lost records when the pause begins, and two restores of one backup begin the same pause.
+/// It is 0 until the first restore. It changes with each restore, and again when sales are resumed, because a view may
+/// still have the lost records when the pause begins. It is a time, because two restores of one backup can give their
+/// pauses the same number.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Epoch(u64);
 
 impl Epoch {
     pub(super) fn current(state: &QueryState) -> Self {
         let pause = state.sales_pause.get().map_or_else(SalesPause::default, |pause| *pause.borrow());
-        Self((pause.ended_at().0.cast_unsigned() << 1) | u64::from(pause.is_active()))
+        let changed_at = if pause.is_active() { pause.begun_at() } else { pause.ended_at() };
+        Self((changed_at.0.cast_unsigned() << 1) | u64::from(pause.is_active()))
     }
 
     /// Returns the `as_of` that continues a list of changes at `position`.

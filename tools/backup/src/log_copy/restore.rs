@@ -1,6 +1,7 @@
 //! Pauses sales in a restored deployment or a standby, and tells the operator what to check before resuming them.
 
 use usher_config::Config;
+use usher_events::event::SalesPause;
 use usher_keys::KeyRegister;
 use usher_runtime::key_rings;
 use usher_text::terminal;
@@ -35,25 +36,21 @@ pub(super) fn check_can_pause(plan: &CopyPlan, options: &CopyOptions) -> Result<
 pub(super) async fn pause_sales(plan: &mut CopyPlan, options: &CopyOptions) -> Result<(), Error> {
     let Some(home) = plan.to.state_store().filter(|_| needs_pause(plan, options)) else { return Ok(()) };
 
-    if options.follow {
-        // The end of a pause that is in the source's log will be copied too, so the standby needs the next one.
-        let mut logged: KeyRegister =
-            plan.expected.key_changes.iter().map(|(_, change)| change.clone()).collect();
-        logged.resume_sales(PAUSED_BY);
-        if let Some(next_pause) = logged.sales_pause().action_to_begin() {
-            plan.state.register.record(next_pause, PAUSED_BY);
-        }
-    }
-
     // Store the whole register, because the roles take any stored one for complete.
     plan.state.register.pause_sales(PAUSED_BY);
     let stored = home.key_store().merge(&plan.state.register).await;
     stored.map_err(|cause| Error::State { location: "the keys".to_owned(), cause: cause.into() })
 }
 
-/// Pauses a standby again if `register` shows that the source has ended a pause with the same number.
-pub(super) fn keep_paused(plan: &CopyPlan, options: &CopyOptions, register: &mut KeyRegister) {
-    if needs_pause(plan, options) {
+/// Keeps a standby's pause newer than any in `source`, so that the source cannot end it, and a failover is never
+/// mistaken for a pause of the source. `register` has the changes of both.
+pub(super) fn keep_paused(
+    plan: &CopyPlan,
+    options: &CopyOptions,
+    source: SalesPause,
+    register: &mut KeyRegister,
+) {
+    if needs_pause(plan, options) && source.number() >= plan.state.register.sales_pause().number() {
         register.pause_sales(PAUSED_BY);
     }
 }
