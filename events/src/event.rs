@@ -308,7 +308,7 @@ events! {
     /// Matches the writer's housekeeping events.
     writer_events {
         RefusalsCounted { 1 in format 1 },
-        WriterClaimed { 1 in format 1 },
+        WriterClaimed { 1 in format 1, 2 in format 5 if |event| event.sales_paused },
         WriterAlive { 1 in format 1 },
         KeysChanged { 1 in format 3, 2 in format 5 if formats::key_changes_need_5 },
     }

@@ -19,6 +19,9 @@ pub struct WriterClaimed {
     pub version: String,
     /// The log's partition count, which never changes.
     pub partitions: u32,
+    /// Whether sales are paused after a restore, so that this tenure makes no calls and only staff hold seats.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub sales_paused: bool,
 }
 
 /// A heartbeat that shows that the writer still owns the partition.

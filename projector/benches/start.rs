@@ -69,8 +69,13 @@ fn scheduled_event() -> Event {
 
 /// Generates `events` events, in openings with `visitors` visitors each.
 fn generate_records(events: u64, visitors: u64) -> impl Iterator<Item = Record> {
-    let takeover =
-        WriterClaimed { at: Timestamp(0), address: String::new(), version: String::new(), partitions: 1 };
+    let takeover = WriterClaimed {
+        at: Timestamp(0),
+        address: String::new(),
+        version: String::new(),
+        partitions: 1,
+        sales_paused: false,
+    };
     let events_per_opening = visitors + 2;
     (0..=events).map(move |n| {
         let Some(at) = n.checked_sub(1) else { return log_record(0, None, &takeover.clone().into()) };

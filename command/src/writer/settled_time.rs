@@ -37,6 +37,11 @@ impl SettledTime {
         }
     }
 
+    /// When the day after the latest jump ends.
+    pub(super) fn settles_at(&self) -> Option<Timestamp> {
+        self.jump.map(|jump| Timestamp(jump.to.0 + DAY_MS))
+    }
+
     pub(super) fn apply_record(&mut self, at: Timestamp) {
         if at > self.highest {
             (self.latest, self.highest) = (Some(at), at);

@@ -139,6 +139,9 @@ pub struct PartitionState {
     /// The latest timestamp of any takeover. It never decreases, even if a takeover is appended late.
     #[serde(rename = "claimed_at")]
     pub(super) taken_over_at: Timestamp,
+    /// Since when the takeovers say that sales are paused, if the newest does.
+    #[serde(default)]
+    pub(super) sales_paused_at: Option<Timestamp>,
     /// The number of records ignored so far because their fencing token was not valid.
     pub voids: u64,
     /// The API key changes, if this is the partition that holds them.
@@ -196,7 +199,7 @@ impl PartitionState {
         self.archive_expired(event.at());
         match (&*event, record.key) {
             (Event::WriterClaimed(event), _) => {
-                self.apply_takeover(event.at);
+                self.apply_takeover(event);
                 let drew = record.headers.tenure;
                 let event = event.clone();
                 self.takeover = Some(Takeover { offset, drew, event, appended_at });
@@ -301,10 +304,16 @@ impl PartitionState {
         self.evicted.keys()
     }
 
-    fn apply_takeover(&mut self, at: Timestamp) {
+    fn apply_takeover(&mut self, &WriterClaimed { at, sales_paused, .. }: &WriterClaimed) {
         self.taken_over_at = self.taken_over_at.max(at);
+        let ended_pause = self.sales_paused_at.filter(|_| !sales_paused);
+        self.sales_paused_at = sales_paused.then_some(self.sales_paused_at.unwrap_or(at));
+
         for chained in self.openings.values_mut() {
             chained.opening.apply_takeover(self.taken_over_at);
+            if let Some(paused_at) = ended_pause {
+                chained.opening.apply_sales_resumed(paused_at, at);
+            }
         }
     }
 }

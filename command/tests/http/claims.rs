@@ -257,6 +257,7 @@ async fn start_after_shutdown(dir: &TempDir, hours: i64) -> Instance {
         address: "http://127.0.0.1:1".to_owned(),
         version: "0".to_owned(),
         partitions: PARTITION_COUNT,
+        sales_paused: false,
     });
     let record = Record::for_writer(FencingToken { tenure: 5, n: 0 }, &takeover).unwrap();
     log.append(partition, vec![record], &(Arc::new(drop) as ReportSink));

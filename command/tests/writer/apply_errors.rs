@@ -20,6 +20,7 @@ fn append_release_of_unknown_hold(cluster: &mut TestCluster) -> u64 {
         address: "http://other".to_owned(),
         version: "7.0".to_owned(),
         partitions: 1,
+        sales_paused: false,
     };
     let epoch = cluster.end_offset();
     cluster.append_external(

@@ -6,11 +6,11 @@ use usher_events::ids::{CommandId, Hash};
 use usher_events::time::Timestamp;
 use usher_log::record::{Headers, Record, encode};
 use usher_log::tenure::{FencingToken, tenure_id};
-use usher_opening::{Command, Refusal};
+use usher_opening::{Command, Refusal, ShowingPatch};
 use uuid::Uuid;
 
 use crate::writer::cluster::{TestCluster, config};
-use crate::writer::commands::{at, draw_keys, hold, join, opening, schedule, set_message_command};
+use crate::writer::commands::{at, draw_keys, hold, join, opening, schedule, set_message_command, showing};
 
 const DAY_S: i64 = 86_400;
 /// When the test showing starts, in seconds after the opening time.
@@ -151,14 +151,58 @@ async fn only_a_start_more_than_a_day_past_the_last_record_is_reported() {
     }
 }
 
-#[test]
-fn a_timer_that_fires_by_a_wrong_clock_does_not_archive_its_opening() {
+fn closed_with_live_hold() -> TestCluster {
     let mut cluster = TestCluster::with_open_opening();
     cluster.send_ok(0, hold(1, 1, &[0]));
     cluster.send_ok(0, Command::Close);
+    cluster
+}
 
+fn has_expired_hold(cluster: &TestCluster) -> bool {
+    cluster.events().iter().any(|event| matches!(event, Event::HoldsExpired(_)))
+}
+
+#[test]
+fn an_overdue_timer_does_not_bring_a_wrong_time_into_a_closed_opening() {
+    for days in [30, 365] {
+        let mut cluster = closed_with_live_hold();
+        let wrong = restart_at(&mut cluster, 0, days_after_showing(days));
+
+        let corrected = restart_at(&mut cluster, wrong, at(600));
+        cluster.send_ok(corrected, set_message_command("The clock was wrong"));
+        assert_eq!(cluster.partition(corrected).state().openings[&opening()].last_at, cluster.now);
+    }
+}
+
+#[test]
+fn after_a_shutdown_past_the_last_showing_a_closed_openings_timers_fire_a_day_later() {
+    let mut cluster = closed_with_live_hold();
+    let node = restart_at(&mut cluster, 0, days_after_showing(30));
+    assert!(!has_expired_hold(&cluster));
+
+    cluster.advance_to(days_after_showing(31));
+    cluster.append_and_report(node);
+    assert!(has_expired_hold(&cluster));
+}
+
+#[test]
+fn after_a_long_shutdown_a_closed_opening_frees_the_seats_of_a_coming_showing_at_once() {
+    let mut cluster = TestCluster::with_open_opening();
+    let patch = ShowingPatch { starts_at: Some(days_after_showing(7)), ..ShowingPatch::default() };
+    cluster.send_ok(0, Command::ChangeShowing { showing: showing(), patch, only_if_unsold: false });
+    cluster.send_ok(0, hold(1, 1, &[0]));
+    cluster.send_ok(0, Command::Close);
+
+    restart_at(&mut cluster, 0, days_after_showing(3));
+    assert!(has_expired_hold(&cluster));
+}
+
+#[test]
+fn a_command_by_a_wrong_clock_follows_the_overdue_timers_and_does_not_archive_its_opening() {
+    let mut cluster = closed_with_live_hold();
     let wrong = restart_at(&mut cluster, 0, days_after_showing(365));
-    assert!(cluster.events().iter().any(|event| matches!(event, Event::HoldsExpired(_))));
+    cluster.send_ok(wrong, set_message_command("Thanks for coming"));
+    assert!(has_expired_hold(&cluster));
 
     let corrected = restart_at(&mut cluster, wrong, days_after_showing(1));
     cluster.send_ok(corrected, set_message_command("The clock was wrong"));
@@ -202,6 +246,7 @@ fn a_late_record_for_an_archived_opening_continues_its_hash_chain() {
         address: "http://2".to_owned(),
         version: "0".to_owned(),
         partitions: 1,
+        sales_paused: false,
     };
     let offset = cluster.end_offset();
     cluster.append_external(

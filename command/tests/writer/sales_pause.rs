@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
 use usher_command::writer::WriterConfig;
-use usher_events::event::{KeyAction, KeyChange, SalesPause, TicketState};
+use usher_events::event::{KeyAction, KeyChange, Party, SalesPause, TicketState};
 use usher_events::formats;
 use usher_events::ids::{HoldId, Ticket};
 use usher_events::time::Timestamp;
@@ -13,7 +13,7 @@ use uuid::Uuid;
 
 use crate::writer::cluster::{TestCluster, config};
 use crate::writer::commands::{
-    at, confirm_hold, draw_keys, enter, hold, join, opening, schedule, seat, ticket,
+    at, confirm_hold, draw_keys, enter, hold, join, opening, schedule, seat, showing, ticket,
 };
 
 const PAUSED: KeyAction = KeyAction::SalesPaused { pause: 1 };
@@ -166,6 +166,41 @@ fn a_pause_writes_nothing_while_nobody_has_their_turn_and_timers_still_run() {
     cluster.advance_to(at(36_000));
     cluster.append_and_report(0);
     assert_eq!(cluster.events().last().unwrap().kind(), "OpeningClosed");
+}
+
+/// Visitor 1 waits for one seat at a venue where staff have blocked all.
+fn with_waiting_visitor() -> TestCluster {
+    let Command::Schedule(mut sale) = schedule(&draw_keys("k")) else { panic!("expected a schedule") };
+    sale.policy.only_while_seats_last = true;
+    sale.showings[0].venue = Some("Lumen".to_owned());
+    let mut cluster = empty_opening(Command::Schedule(sale));
+    cluster.send_ok(0, join(1));
+    run_for(&mut cluster, 1);
+    cluster.send_ok(0, enter(1));
+
+    let seats = (0..6).map(seat).collect();
+    cluster.send_ok(0, Command::BlockSeats { showing: showing(), seats, reason: "a school".to_owned() });
+    let party = Party { seats: 1, wheelchair: false };
+    cluster.send_ok(0, Command::WaitForVenue { ticket: ticket(1), venue: "Lumen".to_owned(), party });
+    cluster
+}
+
+#[test]
+fn a_waiting_visitor_is_called_only_when_sales_resume_however_long_the_pause() {
+    for pause_s in [1, 7_200] {
+        let mut cluster = with_waiting_visitor();
+        tell(&mut cluster, &[PAUSED]);
+        cluster.send_ok(0, Command::UnblockSeats { showing: showing(), seats: vec![seat(0)] });
+        run_for(&mut cluster, pause_s);
+        cluster.send_ok(0, join(2));
+        assert_eq!(count_events(&cluster, "VisitorsCalled"), 0);
+
+        tell(&mut cluster, &[PAUSED, RESUMED]);
+        assert_eq!(
+            [1, 2].map(|it| state_of(&mut cluster, it)),
+            [TicketState::Admitted, TicketState::Waiting]
+        );
+    }
 }
 
 #[test]

@@ -185,6 +185,7 @@ fn an_undecodable_record_prevents_takeovers() {
         address: "http://newer".to_owned(),
         version: "99.0.0".to_owned(),
         partitions: 1,
+        sales_paused: false,
     };
     let takeover =
         Record::for_writer(FencingToken { tenure: 5, n: 0 }, &Event::WriterClaimed(takeover)).unwrap();

@@ -37,8 +37,13 @@ pub(crate) struct LogGenerator<R> {
 impl<R: FnMut(&[StoredRecord])> LogGenerator<R> {
     /// Creates a generator whose log starts with a writer takeover.
     pub(crate) fn new(read: R) -> Self {
-        let takeover =
-            WriterClaimed { at: START_TIME, address: String::new(), version: String::new(), partitions: 1 };
+        let takeover = WriterClaimed {
+            at: START_TIME,
+            address: String::new(),
+            version: String::new(),
+            partitions: 1,
+            sales_paused: false,
+        };
         let takeover =
             Record::for_writer(FencingToken { tenure: TENURE_NONCE, n: 0 }, &takeover.into()).unwrap();
         let opening = OpeningId::new("none").unwrap();

@@ -45,7 +45,7 @@ use std::fmt;
 
 use hashbrown::HashMap;
 use serde::Serialize;
-use usher_events::event::{Event, TAKEOVER_GRACE_S};
+use usher_events::event::{Event, TAKEOVER_GRACE_S, WriterClaimed};
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::time::Timestamp;
 use usher_log::Partition;
@@ -162,6 +162,8 @@ struct WriterInfo {
     /// The latest takeover time. It never decreases, because a writer whose clock is behind still honours an
     /// earlier writer's takeover time.
     taken_over_at: Timestamp,
+    /// Since when the takeovers say that sales are paused, if the latest does.
+    sales_paused_at: Option<Timestamp>,
     is_legacy_release: bool,
     is_before_0_4: bool,
     is_before_0_5: bool,
@@ -263,6 +265,18 @@ impl RuleChecker {
         writer.taken_over_at = writer.taken_over_at.max(at);
         for tracked in self.openings.values_mut().filter(|tracked| tracked.partition == partition) {
             tracked.sale.extend_deadlines(writer.taken_over_at.plus_s(TAKEOVER_GRACE_S));
+        }
+    }
+
+    /// Records whether `takeover` begins or ends the pause after a restore.
+    pub(crate) fn record_sales_pause(&mut self, partition: Partition, takeover: &WriterClaimed) {
+        let writer = self.writers_by_partition.entry(partition).or_default();
+        if takeover.sales_paused {
+            writer.sales_paused_at.get_or_insert(takeover.at);
+        } else if let Some(paused_at) = writer.sales_paused_at.take() {
+            for tracked in self.openings.values_mut().filter(|tracked| tracked.partition == partition) {
+                tracked.sale.calls.restart_periods(paused_at, takeover.at);
+            }
         }
     }
 

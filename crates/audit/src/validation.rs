@@ -378,6 +378,7 @@ impl LogValidator {
             self.referee.record_takeover(partition, event.at());
             if let Event::WriterClaimed(claim) = &*event {
                 self.referee.set_writer_version(partition, &claim.version);
+                self.referee.record_sales_pause(partition, claim);
             }
             return Ok(RecordClass::Takeover);
         };

@@ -177,6 +177,13 @@ impl Opening {
         Err(self.too_many_seats_refusal(ticket, replaced))
     }
 
+    /// How many more seats `max_seats` allows the person with `ticket`.
+    pub(crate) fn seat_allowance(&self, ticket: &Ticket) -> u32 {
+        self.policy
+            .max_seats
+            .saturating_sub(self.held_seat_count(ticket, None) + self.booked_seat_count(ticket))
+    }
+
     pub(crate) fn too_many_seats_refusal(&self, ticket: &Ticket, except: Option<HoldId>) -> Refusal {
         Refusal::TooManySeats {
             max_seats: self.policy.max_seats,

@@ -48,9 +48,11 @@ impl Opening {
         self.timer_due_times(now).filter_map(|(_, at)| at).min()
     }
 
-    /// Like [`Self::next_due`], for a writer that withholds automatic admissions.
+    /// Like [`Self::next_due`], for a writer that withholds calls and automatic admissions.
     pub fn next_due_without_admissions(&self, now: Timestamp) -> Option<Timestamp> {
-        let others = self.timer_due_times(now).filter(|(timer, _)| *timer != TimerKind::AdmitNext);
+        let others = self
+            .timer_due_times(now)
+            .filter(|(timer, _)| !matches!(timer, TimerKind::CallVisitors | TimerKind::AdmitNext));
         others.filter_map(|(_, at)| at).min()
     }
 

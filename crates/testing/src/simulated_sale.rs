@@ -120,7 +120,7 @@ impl ScriptedSale {
         let nonce = 1_000 + offset;
         let address = "http://127.0.0.1:1".to_owned();
         let version = version.to_owned();
-        let event = WriterClaimed { at: self.now, address, version, partitions: 1 };
+        let event = WriterClaimed { at: self.now, address, version, partitions: 1, sales_paused: false };
         let record = Record::for_writer(FencingToken { tenure: nonce, n: 0 }, &event.into()).unwrap();
         self.log.push(StoredRecord { offset, appended_at: self.now, record });
         (self.tenure, self.fencing_counter) = (tenure_id(nonce, offset), 0);

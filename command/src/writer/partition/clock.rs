@@ -22,13 +22,14 @@ pub enum ClockCheck {
 }
 
 impl<T> Partition<T> {
+    /// Whether the next takeover only checks the clock.
+    pub(super) fn must_check_clock(&self) -> bool {
+        self.rivals.are_possible() && self.clock_check != ClockCheck::Passed
+    }
+
     /// The time to write into a takeover.
     pub(super) fn takeover_time(&self, now: Timestamp) -> Timestamp {
-        if self.rivals.are_possible() && self.clock_check != ClockCheck::Passed {
-            now.min(self.confirmed_state.taken_over_at)
-        } else {
-            now
-        }
+        if self.must_check_clock() { now.min(self.confirmed_state.taken_over_at) } else { now }
     }
 
     /// Checks the clock against a record that has just been read. An old record proves nothing.

@@ -59,6 +59,7 @@ impl<T> Partition<T> {
             || !self.has_capacity()
             || !self.has_opening(opening)
             || !self.reload_if_evicted(opening, now)
+            || self.awaits_settled_time(opening, now)
         {
             return;
         }
@@ -107,7 +108,9 @@ impl<T> Partition<T> {
         }
 
         let Some(submitted) = self.reload_for(submitted, now) else { return };
-        if !self.run_due_timers(submitted.opening(), now) {
+        let runs_timers =
+            submitted.command().is_some() || !self.awaits_settled_time(submitted.opening(), now);
+        if runs_timers && !self.run_due_timers(submitted.opening(), now) {
             self.service_seats(submitted.opening(), now);
         }
         if self.backlog.is_closing_lobby(submitted.opening()) {

@@ -57,7 +57,9 @@ impl<T> Partition<T> {
 
     /// When the takeover must be repeated, because visitors are or were cut off, or sales paused.
     pub(super) fn next_renewal_at(&self) -> Option<Timestamp> {
-        self.renewal.due_at().filter(|_| self.may_take_over())
+        let is_pause_outdated = self.is_tenure_paused() != self.is_next_tenure_paused();
+        let due_at = if is_pause_outdated { Some(Timestamp(0)) } else { self.renewal.due_at() };
+        due_at.filter(|_| self.may_take_over())
     }
 
     pub(super) fn is_renewal_due(&self) -> bool {

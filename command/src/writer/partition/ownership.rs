@@ -176,6 +176,7 @@ impl<T> Partition<T> {
             address: self.config.address.clone(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
             partitions: self.config.partitions,
+            sales_paused: self.is_next_tenure_paused(),
         };
         match Record::for_writer(stamp, &Event::WriterClaimed(takeover)) {
             Ok(record) => self.outputs.push(Output::Append(vec![record])),

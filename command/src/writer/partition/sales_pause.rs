@@ -1,13 +1,15 @@
 //! The pause after a restore, in which only staff take seats, because a free seat may belong to a lost booking.
 //!
-//! It needs no event in any opening. Nobody is admitted automatically, and repeated takeovers extend the deadlines of
-//! those who already have their turn, as in an outage. Calls are still made, because the audit requires them on time
-//! and the pause is not in the opening's partition. A called visitor has their turn, and so keeps it too.
+//! It needs no event in any opening. Nobody is called or admitted automatically, and repeated takeovers extend the
+//! deadlines of those who already have their turn, as in an outage. Each takeover states whether sales are paused,
+//! because the audit otherwise requires calls on time.
+
+use std::sync::atomic::Ordering;
 
 use usher_events::event::{Event, SalesPause, TicketState};
 use usher_events::ids::{Actor, OpeningId, Ticket};
 use usher_events::time::Timestamp;
-use usher_events::{queue_events, sale_events, setup_events, writer_events};
+use usher_events::{formats, queue_events, sale_events, setup_events, writer_events};
 use usher_opening::{CommandResult, Opening, Request};
 
 use super::Partition;
@@ -27,6 +29,25 @@ impl<T> Partition<T> {
         }
     }
 
+    /// Whether the newest takeover states that sales are paused.
+    pub(super) fn is_tenure_paused(&self) -> bool {
+        self.confirmed_state.sales_paused_at.is_some()
+    }
+
+    /// What a takeover must state about the pause.
+    pub(super) fn is_next_tenure_paused(&self) -> bool {
+        // The pause begins and ends at a takeover's time, which must therefore be the real one.
+        if self.must_check_clock() {
+            return self.is_tenure_paused();
+        }
+        self.sales_pause.is_active() && self.config.format.load(Ordering::Relaxed) >= formats::SALES_PAUSES
+    }
+
+    /// A writer that is handing over starts no takeover, so its paused tenure can outlast the pause.
+    pub(super) fn are_sales_paused(&self) -> bool {
+        self.sales_pause.is_active() || self.is_tenure_paused()
+    }
+
     /// Whether the pause forbids `event`, which `request` has produced: somebody other than staff takes a free seat.
     pub(super) fn is_forbidden_by_pause(
         &mut self,
@@ -34,7 +55,7 @@ impl<T> Partition<T> {
         request: &Request,
         event: &Event,
     ) -> bool {
-        if !self.sales_pause.is_active() {
+        if !self.are_sales_paused() {
             return false;
         }
         match event {

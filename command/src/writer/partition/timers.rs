@@ -3,12 +3,14 @@
 use tracing::error;
 use usher_events::ids::OpeningId;
 use usher_events::metadata::Metadata;
+use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 use usher_opening::{Command, Decision, DueTimer, Request};
 
 use super::Partition;
 use super::decide::AppendFailure;
 use super::hashing::HashJobStatus;
+use crate::writer::settled_time::DAY_MS;
 
 /// The delay before retrying a timer whose event could not be appended.
 const TIMER_RETRY_MS: i64 = 1_000;
@@ -25,9 +27,31 @@ impl<T> Partition<T> {
     pub(super) fn run_timers(&mut self, now: Timestamp) {
         while self.has_capacity()
             && let Some((_, opening)) = self.working_set.first_timer().filter(|(due, _)| *due <= now).cloned()
-            && self.run_due_timers(&opening, now)
-        {}
+        {
+            if self.awaits_settled_time(&opening, now) {
+                let settles_at = self.confirmed_state.settled_time.settles_at();
+                let due = self.working_copy(&opening).opening.next_due(now);
+                self.working_set.set_timer(&opening, due.and(settles_at));
+            } else if !self.run_due_timers(&opening, now) {
+                break;
+            }
+        }
         self.release_replies();
+    }
+
+    /// Whether `now` is in the day after a jump of the clock past a closed opening's last showing. Only a command may
+    /// then write to the opening.
+    ///
+    /// If the clock is wrong, any event would keep its time in the opening, whose showings may be yet to come. If it is
+    /// right, nobody needs the seats that a timer would free.
+    pub(super) fn awaits_settled_time(&mut self, opening: &OpeningId, now: Timestamp) -> bool {
+        let settled = self.confirmed_state.settled_time.at(now);
+        let chained = self.working_copy(opening);
+
+        settled <= chained.last_at
+            && now.ms_since(chained.last_at) > DAY_MS
+            && chained.opening.state() == OpeningState::Closed
+            && chained.opening.over_at() <= now
     }
 
     /// Decides the due timers of `opening`, each as its own event. Returns false if it stopped at
@@ -39,24 +63,32 @@ impl<T> Partition<T> {
         }
 
         // Fast path: skip the timer checks if the due time cached after the last event is still in the
-        // future, as it nearly always is.
+        // future, as it nearly always is. A timer that awaits the settled time is due all the same.
         let at = now.max(self.working_copy(opening).last_at);
-        if self.working_set.timer_due_at(opening).is_some_and(|due| due > at) {
+        if self.working_set.timer_due_at(opening).is_some_and(|due| due > at)
+            && !self.awaits_settled_time(opening, now)
+        {
             return true;
         }
 
-        let is_paused = self.sales_pause.is_active();
+        let withholds_calls = self.is_tenure_paused();
+        let withholds_admissions = self.are_sales_paused();
         for _ in 0..MAX_TIMERS_PER_PASS {
             let chained = self.working_copy(opening);
             let at = now.max(chained.last_at);
+            let is_withheld = |command: &Command| match command {
+                Command::CallVisitors => withholds_calls,
+                Command::AdmitNext => withholds_admissions && chained.opening.has_showings(),
+                _ => false,
+            };
             let command = match chained.opening.due(at) {
                 None => {
                     let due = chained.opening.next_due(at);
                     self.working_set.set_timer(opening, due);
                     return true;
                 }
-                // Admitting is the last timer, so no other is due.
-                Some(DueTimer::Decide(Command::AdmitNext)) if is_paused && chained.opening.has_showings() => {
+                // Calling and admitting are the last timers, so no other is due.
+                Some(DueTimer::Decide(command)) if is_withheld(&command) => {
                     let due = chained.opening.next_due_without_admissions(at);
                     self.working_set.set_timer(opening, due);
                     return true;
@@ -122,6 +154,7 @@ impl<T> Partition<T> {
             if self.has_opening(&opening)
                 && self.reload_if_evicted(&opening, now)
                 && !self.working_copy(&opening).opening.is_archived(now)
+                && !self.awaits_settled_time(&opening, now)
             {
                 self.decide_timer(&opening, command, now);
             }

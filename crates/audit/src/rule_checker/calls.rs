@@ -60,7 +60,18 @@ impl Calls {
 
     pub(super) fn end_pause(&mut self, at: Timestamp) {
         for gain in self.gains.values_mut() {
-            gain.period_start.get_or_insert(at);
+            gain.period_start = Some(gain.period_start.map_or(at, |start| start.min(at)));
+        }
+    }
+
+    /// At the end of the pause after a restore, restarts the calling periods that had not ended when it began.
+    pub(super) fn restart_periods(&mut self, paused_at: Timestamp, resumed_at: Timestamp) {
+        for (showing, gain) in &mut self.gains {
+            if let Some(start) = gain.period_start.filter(|start| paused_at < start.plus_s(CALLING_PERIOD_S))
+            {
+                gain.period_start = Some(start.max(resumed_at));
+                self.may_call.insert(*showing);
+            }
         }
     }
 }
@@ -114,8 +125,13 @@ impl SaleState {
         is_current.then_some(gain)
     }
 
-    /// The numbers that a showing has to call at `at`, in order, each with its party. This ignores a pause.
+    /// The numbers that a showing has to call at `at`, in order, each with the seats for it. This ignores a pause.
     pub(super) fn due_calls(&self, showing: u32, at: Timestamp) -> Vec<(u32, Party)> {
+        self.calls_within(showing, at, |ticket| self.seat_allowance(ticket))
+    }
+
+    /// Like [`Self::due_calls`], if the visitor with each ticket index may hold `allowance` more seats.
+    fn calls_within(&self, showing: u32, at: Timestamp, allowance: impl Fn(u32) -> u32) -> Vec<(u32, Party)> {
         let Some(gain) = self.current_gain(showing, at) else { return Vec::new() };
         let shown = self.seats.showing(showing);
         let room = shown.room(&self.policy, gain.at);
@@ -125,23 +141,28 @@ impl SaleState {
         for (party, numbers) in self.waits.eligible(&shown.key.venue, showing, gain.nth) {
             let party = Party { seats: party.seats.min(self.policy.max_seats), ..party };
             let mut promises = shown.set_aside;
-            let fitting = numbers.iter().take_while(|_| {
-                promises = promises.plus(party);
-                room.fits(promises)
-            });
-            candidates.extend(fitting.map(|number| (*number, party)));
+            for (number, ticket) in numbers {
+                if !room.fits(promises.plus(party)) {
+                    break;
+                }
+                let allowed = Party { seats: party.seats.min(allowance(*ticket)), ..party };
+                if allowed.seats > 0 {
+                    promises = promises.plus(allowed);
+                    candidates.push((*number, party, allowed));
+                }
+            }
         }
         candidates.sort_unstable();
 
         let mut promises = shown.set_aside;
-        candidates.retain(|(_, party)| {
-            let fits = room.fits(promises.plus(*party));
-            if fits {
-                promises = promises.plus(*party);
+        let mut calls = Vec::new();
+        for (number, party, allowed) in candidates {
+            if room.fits(promises.plus(party)) {
+                promises = promises.plus(allowed);
+                calls.push((number, allowed));
             }
-            fits
-        });
-        candidates
+        }
+        calls
     }
 
     /// The first showing that has to call somebody at `at`.
@@ -150,12 +171,17 @@ impl SaleState {
             return None;
         }
 
+        let mut from = 0;
         loop {
-            let showing = *self.calls.may_call.first()?;
+            let showing = *self.calls.may_call.range(from..).next()?;
             if !self.due_calls(showing, at).is_empty() {
                 return Some(showing);
             }
-            self.calls.may_call.pop_first();
+            // A visitor's allowance can grow without an event about this showing.
+            if self.calls_within(showing, at, |_| u32::MAX).is_empty() {
+                self.calls.may_call.remove(&showing);
+            }
+            from = showing + 1;
         }
     }
 
@@ -167,7 +193,10 @@ impl SaleState {
         check.require_actor(&[ActorKind::Timer]);
         let showing = self.seats.find(check, &event.showing)?;
         let is_next = self.next_calling_showing(check.at) == Some(showing);
-        check.require(is_next, "the first showing that has a visitor to call, outside a pause");
+        check.require(
+            is_next && !check.are_sales_paused,
+            "the first showing that has a visitor to call, outside a pause",
+        );
 
         let venue = self.seats.showing(showing).showing.venue.as_deref();
         check.expect_field("venue", event.venue.as_str(), venue.unwrap_or_default());

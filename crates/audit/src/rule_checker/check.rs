@@ -83,6 +83,8 @@ pub(super) struct EventCheck<'a> {
     pub(super) is_before_0_5: bool,
     /// Whether a release before 0.10.0 wrote the event. Those releases accepted commands that later ones refuse.
     pub(super) is_before_0_10: bool,
+    /// Whether the writer's takeover says that sales are paused after a restore.
+    pub(super) are_sales_paused: bool,
     /// Whether the event admitted too few visitors, and was accepted only because a release before 0.4.0 may have
     /// paused the next visitor's heartbeats.
     pub(super) is_excused_by_heartbeat_pause: bool,
@@ -105,6 +107,7 @@ impl<'a> EventCheck<'a> {
             is_before_0_4,
             is_before_0_5,
             is_before_0_10,
+            are_sales_paused: writer.sales_paused_at.is_some(),
             is_excused_by_heartbeat_pause: false,
             totals,
             named_violations: Vec::new(),

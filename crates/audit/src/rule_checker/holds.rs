@@ -225,17 +225,27 @@ impl SaleState {
         if owner == BOX_OFFICE_INDEX {
             return;
         }
-        let held =
-            if self.tickets.list[owner].is_channel { &NO_PERSON_HOLDS } else { self.holds_of_person(owner) };
-        let others =
-            held.in_visit.iter().chain(&held.awaiting_slow_payment).filter(|index| Some(**index) != swapped);
-        let held: usize = others.map(|index| self.holds.list[*index].seats.len()).sum();
+        let held = self.held_seats(owner, swapped);
         let booked =
             if self.ignores_earlier_tickets(check, owner) { 0 } else { self.tickets.booked_seats(owner) };
         check.require(
             held + booked as usize + added_seats <= self.policy.max_seats as usize,
             "room under `max_seats`",
         );
+    }
+
+    /// How many more seats `max_seats` allows the ticket's person.
+    pub(super) fn seat_allowance(&self, ticket: u32) -> u32 {
+        let held = u32::try_from(self.held_seats(ticket, None)).unwrap_or(u32::MAX);
+        self.policy.max_seats.saturating_sub(held).saturating_sub(self.tickets.booked_seats(ticket))
+    }
+
+    fn held_seats(&self, owner: u32, swapped: Option<u32>) -> usize {
+        let held =
+            if self.tickets.list[owner].is_channel { &NO_PERSON_HOLDS } else { self.holds_of_person(owner) };
+        let others =
+            held.in_visit.iter().chain(&held.awaiting_slow_payment).filter(|index| Some(**index) != swapped);
+        others.map(|index| self.holds.list[*index].seats.len()).sum()
     }
 
     fn require_on_sale(&self, check: &mut EventCheck<'_>, owner: u32, showing: u32) {
@@ -270,6 +280,8 @@ impl SaleState {
 
         let seats = self.seats.showing(showing).checked_indexes(check, &event.seats);
         check.require(!seats.is_empty(), "at least one seat");
+        // Otherwise a forged takeover could excuse missing calls while others buy the seats.
+        check.require(owner == BOX_OFFICE_INDEX || !check.are_sales_paused, "sales that are not paused");
         self.require_visit_time(check, owner);
         self.require_within_max_seats(check, owner, seats.len(), None);
         self.require_no_visitor_ahead(check, owner, seats.len());

@@ -41,16 +41,16 @@ impl SaleState {
         {
             return;
         }
-        let overdue = self.service.due_event().or_else(|| self.first_overdue_event(check.at, is_call));
+        let ignores_calls = is_call || check.are_sales_paused;
+        let overdue = self.service.due_event().or_else(|| self.first_overdue_event(check.at, ignores_calls));
         if let Some(missing) = overdue.filter(|_| !self.timers.is_skipped_timer_reported) {
             check.report_earlier(ViolationKind::TimerSkipped { event: check.recorded.event.kind(), missing });
         }
         self.timers.is_skipped_timer_reported = overdue.is_some();
     }
 
-    /// Returns the type of the first event that a timer should have written by `now`, if any. Calls that are due do
-    /// not count if the current event `is_call`.
-    fn first_overdue_event(&mut self, now: Timestamp, is_call: bool) -> Option<&'static str> {
+    /// Returns the type of the first event that a timer should have written by `now`, if any.
+    fn first_overdue_event(&mut self, now: Timestamp, ignores_calls: bool) -> Option<&'static str> {
         use OpeningState::{Closed, Drawing, Open, Paused, Scheduled};
         let is_due = |deadline: Option<Timestamp>| deadline.is_some_and(|deadline| deadline <= now);
         let earlier = [
@@ -66,7 +66,7 @@ impl SaleState {
             ("AdmissionsExpired", is_due(self.tickets.entry_deadlines.first().map(|(time, _)| *time))),
             ("VisitsEnded", is_due(self.tickets.visit_deadlines.first().map(|(time, _)| *time))),
             ("OpeningClosed", !matches!(self.state, Scheduled | Closed) && self.schedule.closes_at <= now),
-            ("VisitorsCalled", !is_call && self.next_calling_showing(now).is_some()),
+            ("VisitorsCalled", !ignores_calls && self.next_calling_showing(now).is_some()),
         ];
 
         // During an upgrade, the writer defers a booking cancellation that older instances could not read,

@@ -1,6 +1,6 @@
 //! Checks the start and the end of a visitor's wait for a venue, and tracks who waits where.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::RangeBounds;
 use std::sync::Arc;
 
@@ -47,9 +47,9 @@ pub(super) struct Wait {
     pub(super) call: Option<Call>,
 }
 
-/// The numbers that wait for one venue. They are grouped by wish, so that finding the next to call does not scan the
-/// thousands who do not fit.
-type VenueQueue = BTreeMap<Arc<Wish>, BTreeSet<u32>>;
+/// The numbers that wait for one venue, each with its ticket index. They are grouped by wish, so that finding the next to
+/// call does not scan the thousands who do not fit.
+type VenueQueue = BTreeMap<Arc<Wish>, BTreeMap<u32, u32>>;
 
 /// How often a showing has run short of free seats for a party. After that, the party has not passed up its seats.
 #[derive(Debug, Default)]
@@ -104,7 +104,7 @@ impl VenueWaits {
         venue_key: &str,
         showing: u32,
         nth_gain: u64,
-    ) -> impl Iterator<Item = (Party, &BTreeSet<u32>)> {
+    ) -> impl Iterator<Item = (Party, &BTreeMap<u32, u32>)> {
         let groups = self.queues.get(venue_key).into_iter().flatten();
         groups
             .filter(move |(wish, _)| {
@@ -139,7 +139,7 @@ impl SaleState {
             }
             None => {
                 let queue = waits.queues.entry_ref(&wait.venue_key).or_default();
-                queue.entry(Arc::clone(&wait.wish)).or_default().insert(wait.number);
+                queue.entry(Arc::clone(&wait.wish)).or_default().insert(wait.number, ticket);
             }
         }
         waits.by_ticket.insert(ticket, wait);

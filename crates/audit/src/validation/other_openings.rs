@@ -189,6 +189,7 @@ impl ExchangeComparison {
             } else if let Event::WriterClaimed(claim) = &*event {
                 self.checker.record_takeover(partition, claim.at);
                 self.checker.set_writer_version(partition, &claim.version);
+                self.checker.record_sales_pause(partition, claim);
             }
         }
     }

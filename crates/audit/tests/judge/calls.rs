@@ -120,6 +120,49 @@ fn calls_that_are_missed_declined_withdrawn_and_answered_violate_no_rule() {
     assert_eq!(venue.audit(), (vec![], String::new()));
 }
 
+/// Audits a log whose second takeover begins a pause after a restore.
+fn audit_with_sales_pause(venue: &SoldOutVenue) -> (Vec<Rule>, String) {
+    let mut log = venue.sale.log.clone();
+    tamper_event(&mut log, "WriterClaimed", 1, |event| {
+        event["v"] = json!(2);
+        event["sales_paused"] = json!(true);
+    });
+    violated_rules(&log)
+}
+
+#[test]
+fn calls_are_due_only_after_the_pause_that_follows_a_restore() {
+    let mut venue = SoldOutVenue::with_parties(&[2]);
+    let paused_at = venue.sale.now;
+    venue.sale.take_over();
+    venue.sale.submit(Actor::Visitor(venue.newcomer), Command::Leave { ticket: venue.newcomer });
+    venue.sale.submit(staff(), Command::UnblockSeats { showing: evening_showing(), seats: seats("A1 A2") });
+    venue.sale.submit(staff(), Command::SetMessage { message: Some("Back soon".to_owned()) });
+
+    venue.sale.now = paused_at.plus_s(3_700);
+    venue.sale.take_over();
+    venue.sale.opening.apply_sales_resumed(paused_at, venue.sale.now);
+    venue.wait_s(0);
+
+    assert_eq!(venue.sale.state(&venue.waiting[0]), Some(TicketState::Admitted));
+    assert_eq!(audit_with_sales_pause(&venue), (vec![], String::new()));
+    assert!(venue.audit().1.contains("VisitorsCalled"), "without the pause, the call is late");
+}
+
+#[test]
+fn a_takeover_that_states_a_pause_excuses_neither_a_call_nor_a_visitors_hold() {
+    let mut called = SoldOutVenue::with_parties(&[2]);
+    called.sale.take_over();
+    called.unblock("A1 A2");
+    assert!(audit_with_sales_pause(&called).1.contains("outside a pause"));
+
+    let mut held = SoldOutVenue::with_parties(&[2]);
+    held.sale.take_over();
+    held.unblock("A1");
+    held.hold(held.newcomer, "A1");
+    assert!(audit_with_sales_pause(&held).1.contains("sales that are not paused"));
+}
+
 #[test]
 fn a_party_that_does_not_fit_may_be_passed_over() {
     let mut venue = SoldOutVenue::with_parties(&[3, 2]);

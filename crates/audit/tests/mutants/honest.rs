@@ -102,7 +102,13 @@ impl HistoryGenerator {
     fn simulate_writer_takeover(&mut self) {
         // The new writer's clock may be behind.
         let at = Timestamp(self.now.0 - self.rng.random_range(0..2_000));
-        let claim = WriterClaimed { at, address: String::new(), version: "1".to_owned(), partitions: 1 };
+        let claim = WriterClaimed {
+            at,
+            address: String::new(),
+            version: "1".to_owned(),
+            partitions: 1,
+            sales_paused: false,
+        };
         self.steps.push(HistoryStep::new("", claim.into()));
         self.oracle.try_reproduce_step(self.steps.last().unwrap());
     }

@@ -57,6 +57,7 @@ pub(crate) fn takeover_record(tenure: u64) -> Record {
         address: "http://127.0.0.1:1".to_owned(),
         version: "0".to_owned(),
         partitions: 2,
+        sales_paused: false,
     };
     Record::for_writer(FencingToken { tenure, n: 0 }, &Event::WriterClaimed(takeover)).unwrap()
 }

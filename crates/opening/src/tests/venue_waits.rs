@@ -281,3 +281,42 @@ fn a_party_above_a_lowered_seat_limit_is_called_as_soon_as_the_seats_that_it_pas
 
     assert_eq!(sale.calls_after(block(&["A1"])).called, [ANN]);
 }
+
+/// Ann has booked two seats in Jeju and joined again. With the returned ticket, she waits for two more in Gangnam.
+fn sale_where_a_buyer_waits_again() -> (Scenario, Ticket) {
+    let again = Ticket([0x77; 32]);
+    let mut sale = sale();
+    sale.execute(Command::Enter { ticket: ANN });
+    let mut in_jeju = hold(1, ANN, &["A1", "A2"]);
+    if let Command::Hold { showing, .. } = &mut in_jeju {
+        *showing = showing_id("matinee");
+    }
+    sale.execute(in_jeju);
+    sale.execute(confirm(1, 1, "p-1"));
+
+    sale.execute(Command::Join { ticket: again, joiner: Joiner::person(Hash(ANN.0)) });
+    let mut sale = sale.at(at(30));
+    sale.run_due_timers();
+    sale.execute(wait(again, 2));
+    (sale, again)
+}
+
+#[test]
+fn earlier_bookings_reduce_a_call_only_as_far_as_the_seat_limit_requires() {
+    for (max_seats, called_for) in [(5, 2), (3, 1)] {
+        let (mut sale, ann) = sale_where_a_buyer_waits_again();
+        sale.calls_after(change_policy(json!({"max_seats": max_seats})));
+
+        assert_eq!(sale.free(&["A1", "A2"]), [ann]);
+        assert_eq!(sale.opening.open_call(&ann).map(|call| call.seats), Some(called_for));
+    }
+}
+
+#[test]
+fn a_visitor_at_the_seat_limit_is_not_called_until_they_cancel_a_booking() {
+    let (mut sale, ann) = sale_where_a_buyer_waits_again();
+    sale.calls_after(change_policy(json!({"max_seats": 2})));
+    assert_eq!(sale.free(&["A1", "A2"]), []);
+
+    assert_eq!(sale.calls_after(cancel(1)).called, [ann]);
+}

@@ -30,6 +30,22 @@ impl Opening {
 
     /// The numbers that a showing would call at `now`, in order, with the seats for each. It ignores a pause.
     fn due_calls(&self, at: ShowingIndex, now: Timestamp) -> impl Iterator<Item = (u32, Party)> {
+        self.calls_within(at, now, |number| self.seat_allowance(&self.queue.ticket_with_number(number)))
+    }
+
+    /// Whether a showing has seats for somebody who waits. It ignores what they already hold or have booked, because
+    /// that can change without an event about the showing.
+    fn may_call(&self, at: ShowingIndex, now: Timestamp) -> bool {
+        self.calls_within(at, now, |_| u32::MAX).next().is_some()
+    }
+
+    /// Like [`Self::due_calls`], if the visitor with each number may hold `allowance` more seats.
+    fn calls_within(
+        &self,
+        at: ShowingIndex,
+        now: Timestamp,
+        allowance: impl Fn(u32) -> u32 + Copy,
+    ) -> impl Iterator<Item = (u32, Party)> {
         let showing = self.inventory.showing(at);
         let has_time_left = self.policy.is_on_sale(showing, now.plus_s(CALLING_PERIOD_S));
         let gain = self.calls.last_gain(at).filter(|gain| has_time_left && now < gain.calls_until);
@@ -46,15 +62,19 @@ impl Opening {
             let mut groups =
                 Vec::from_iter(groups.map(|(party, numbers)| (within_limit(party), numbers.peekable())));
 
-            std::iter::from_fn(move || {
+            let calls = std::iter::from_fn(move || {
                 groups.retain(|(party, _)| supply.covers(demand.with(*party)));
                 let fronts = groups.iter_mut().filter_map(|group| Some((*group.1.peek()?, group)));
                 let (number, (party, numbers)) = fronts.min_by_key(|(number, _)| *number)?;
 
                 numbers.next();
-                demand = demand.with(*party);
-                Some((number, *party))
-            })
+                let allowed = Party { seats: party.seats.min(allowance(number)), ..*party };
+                if allowed.seats > 0 {
+                    demand = demand.with(allowed);
+                }
+                Some((number, allowed))
+            });
+            calls.filter(|(_, party)| party.seats > 0)
         })
     }
 
@@ -253,6 +273,22 @@ impl Opening {
         }
     }
 
+    /// Gives the showings their time to call again, after the writer withheld calls from `paused_at` to `resumed_at`.
+    /// Replay must call this too, like `fold`.
+    pub fn apply_sales_resumed(&mut self, paused_at: Timestamp, resumed_at: Timestamp) {
+        // A closed opening may be evicted on one instance and in memory on another.
+        if self.lifecycle.is_closed() {
+            return;
+        }
+
+        for (at, gain) in self.calls.restart_periods(paused_at, resumed_at) {
+            self.offers.check_again(&self.calendar.hall_of(at).venue, at);
+            if self.may_call(at, gain.at) {
+                self.calls.mark_calling(at);
+            }
+        }
+    }
+
     /// After each event, records which showings gained seats, and which have calls to make or to withdraw.
     pub(crate) fn update_calls(&mut self, event: &Event, changes: &SeatChanges) {
         if !self.venue_queues.is_in_use() {
@@ -280,7 +316,7 @@ impl Opening {
 
         for at in self.calls.take_showings_to_review() {
             self.offers.check_again(&self.calendar.hall_of(at).venue, at);
-            let is_calling = self.due_calls(at, now).next().is_some();
+            let is_calling = self.may_call(at, now);
             self.calls.set_review(at, is_calling, self.withdrawal_time(at, now));
         }
     }

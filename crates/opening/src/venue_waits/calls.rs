@@ -125,6 +125,21 @@ impl Calls {
         self.review_all();
     }
 
+    /// Starts the calling periods again `at` that had not ended at `since`, and returns their gains.
+    pub(super) fn restart_periods(&mut self, since: Timestamp, at: Timestamp) -> Vec<(ShowingIndex, Gain)> {
+        let interrupted = self.gains.iter_mut().filter(|(_, gain)| gain.calls_until > since);
+        interrupted
+            .map(|(showing, gain)| {
+                gain.calls_until = gain.calls_until.max(at.plus_s(CALLING_PERIOD_S));
+                (*showing, *gain)
+            })
+            .collect()
+    }
+
+    pub(super) fn mark_calling(&mut self, showing: ShowingIndex) {
+        self.calling.insert(showing);
+    }
+
     pub(super) fn review(&mut self, showing: ShowingIndex) {
         self.to_review.push(showing);
     }

@@ -90,8 +90,13 @@ impl RecordBuilder {
 
     fn take_over(&mut self, at: Timestamp) {
         self.tenure_count += 1;
-        let takeover =
-            WriterClaimed { at, address: "http://writer".into(), version: "1".into(), partitions: 1 };
+        let takeover = WriterClaimed {
+            at,
+            address: "http://writer".into(),
+            version: "1".into(),
+            partitions: 1,
+            sales_paused: false,
+        };
         let (drawn, offset) = (u64::MAX - self.tenure_count, self.records.len() as u64);
         self.push_record(FencingToken { tenure: drawn, n: 0 }, None, encode(&takeover.into()).unwrap());
         self.fencing_token = Some(FencingToken { tenure: tenure_id(drawn, offset), n: 0 });

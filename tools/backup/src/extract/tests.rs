@@ -33,7 +33,13 @@ impl Source for FakeSource {
 
 fn takeover_record(offset: Offset, nonce: u64) -> StoredRecord {
     let (address, version) = ("http://10.0.0.7:8081".to_owned(), "0.3.0".to_owned());
-    let event = Event::WriterClaimed(WriterClaimed { at: Timestamp(1_000), address, version, partitions: 1 });
+    let event = Event::WriterClaimed(WriterClaimed {
+        at: Timestamp(1_000),
+        address,
+        version,
+        partitions: 1,
+        sales_paused: false,
+    });
     let record = Record::for_writer(FencingToken { tenure: nonce, n: 0 }, &event).unwrap();
     StoredRecord { offset, appended_at: Timestamp(1_001), record }
 }

@@ -125,13 +125,16 @@ impl ExtractWriter {
             self.put_record(stored, record);
         } else if verdict == Verdict::Takeover {
             let event = record.event().map_err(|error| WriteError::Takeover(offset, error))?;
-            // Keep the writer's version, on which the rules depend, but drop its address, which is internal
-            // to the deployment.
-            let version =
-                if let Event::WriterClaimed(claim) = &*event { &claim.version } else { "" }.to_owned();
+            // Keep the writer's version and the pause, on which the rules depend, but drop its address, which is
+            // internal to the deployment.
+            let (version, sales_paused) = if let Event::WriterClaimed(claim) = &*event {
+                (claim.version.clone(), claim.sales_paused)
+            } else {
+                (String::new(), false)
+            };
             let address = String::new();
             let partitions = self.header.partitions;
-            let takeover = WriterClaimed { at: event.at(), address, version, partitions };
+            let takeover = WriterClaimed { at: event.at(), address, version, partitions, sales_paused };
             self.put_record(stored, &Record::for_writer(record.stamp(), &Event::WriterClaimed(takeover))?);
         } else {
             self.omit_record(offset, record.stamp());

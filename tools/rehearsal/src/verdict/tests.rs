@@ -45,7 +45,7 @@ fn actor_of(event: &Event) -> Actor {
 /// Builds a log with a single tenure that contains `events`.
 fn log_of(events: Vec<Event>) -> Vec<StoredRecord> {
     let (address, version) = ("http://127.0.0.1:1".to_owned(), "0".to_owned());
-    let takeover = WriterClaimed { at: NOW, address, version, partitions: 1 };
+    let takeover = WriterClaimed { at: NOW, address, version, partitions: 1, sales_paused: false };
     let takeover = Record::for_writer(FencingToken { tenure: TENURE_NONCE, n: 0 }, &takeover.into()).unwrap();
     let mut before = Hash::default();
     let event = |(n, event): (u64, Event)| {
