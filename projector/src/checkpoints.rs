@@ -154,10 +154,11 @@ impl Checkpoints {
     /// Stores the log's end offsets for all partitions in one statement.
     pub(crate) async fn save_end_offsets(&self, ends: &EndOffsets) -> Result<(), StoreError> {
         let insert = sqlx::query(
-            "INSERT INTO log_ends (projection, partition, log_end, seen_at)
-             SELECT $1, nth - 1, log_end, $3 FROM UNNEST($2::bigint[]) WITH ORDINALITY AS ends (log_end, nth)
+            "INSERT INTO log_ends (projection, partition, log_end, seen_at, first_log_end)
+             SELECT $1, nth - 1, log_end, $3, log_end FROM UNNEST($2::bigint[]) WITH ORDINALITY AS ends (log_end, nth)
              ON CONFLICT (projection, partition) DO UPDATE
-             SET log_end = excluded.log_end, seen_at = excluded.seen_at",
+             SET log_end = excluded.log_end, seen_at = excluded.seen_at,
+                 first_log_end = least(log_ends.first_log_end, excluded.log_end)",
         );
         let offsets: Vec<i64> = ends.offsets.iter().map(|offset| to_bigint(*offset)).collect();
         let insert = insert.bind(self.projection).bind(&offsets[..]).bind(ends.at.0);

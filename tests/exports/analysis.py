@@ -198,8 +198,10 @@ def main():
         with serving(BINARY, "command", **settings):
             sell_all()
         with serving(BINARY, "projector", **settings):
-            lag = "SELECT count(*) FROM analytics.freshness_v1 WHERE behind = 0"
-            until("the views to catch up", lambda: select(analyst, lag) == [[4]])
+            # The views fail until the projector has filled them.
+            current = "SELECT count(*) FROM analytics.freshness_v1 WHERE behind = 0"
+            lag = f"SELECT CASE WHEN NOT EXISTS (SELECT FROM analytics.rebuilding()) THEN ({current}) END"
+            until("the views to catch up", lambda: select(analyst, lag) == [[3]])
         check_only_current_views_are_recommended(analyst)
         check_dashboard(analyst)
         check_notebook(settings)

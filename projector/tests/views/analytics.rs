@@ -7,6 +7,7 @@ pub(crate) mod demand;
 pub(crate) mod duplicates;
 pub(crate) mod numbers;
 pub(crate) mod outcomes;
+pub(crate) mod rehearsals;
 mod retired;
 pub(crate) mod rows_read;
 pub(crate) mod rule_cases;

@@ -153,10 +153,20 @@ async fn visitors_read_their_own_history_and_a_projector_exports_tables() {
     assert!(events.ends_with(&["VisitorEntered", "SeatsHeld", "BookingConfirmed"]), "{events:?}");
     assert_eq!(doors.query(&path(&first), &third.secret).await.status, 403);
 
+    let rehearsal = json!({
+        "title": "Gala", "rehearsal": true, "opens_at": "2036-01-01T10:00:00Z", "closes_at": "2036-01-02T10:00:00Z",
+        "policy": {"capacity": 10},
+    });
+    let scheduled =
+        roles.api_client("load-test").command(Method::PUT, "", OPERATOR_KEY, Some(rehearsal)).await;
+    assert_eq!(scheduled.status, 201, "{scheduled:?}");
+
     deployment.configure(&[("USHER_EXPORT__DIR", tables.path().display().to_string())]);
     let mut exporting = Process::start(&["projector"], &deployment.environment);
     let holds = tables.path().join("audited/holds_v2.parquet");
-    until("the export", async || holds.exists() && tables.path().join("exported.json").exists()).await;
+    until("the export", async || exporting.output().contains("exported")).await;
+    assert!(holds.exists() && tables.path().join("exported.json").exists());
+    assert!(!tables.path().join("load-test").exists(), "a rehearsal must not be exported");
     exporting.stop().await;
     roles.projector.stop().await;
 }

@@ -14,6 +14,7 @@ use usher_audit::tables::TableSource;
 use usher_audit_cli::{AuditError, OpeningOptions};
 use usher_backup::logs::{Location, LogStorage, RecordReader};
 use usher_config::{Config, ExportFormat};
+use usher_events::event::Event;
 use usher_events::ids::{Hash, OpeningId};
 use usher_http::as_of::AsOf;
 
@@ -107,7 +108,8 @@ fn save(file: &Path, exported: &BTreeMap<OpeningId, impl Serialize>) -> Result<(
     std::fs::write(file, json).map_err(AuditError::bad_request)
 }
 
-/// Returns the log position after each opening's last record, and that record's hash chain value.
+/// Returns the log position after each opening's last record, and that record's hash chain value. Leaves out
+/// rehearsals, whose simulated money would end up in every total over the export directory.
 async fn opening_end_positions(config: &Config) -> Result<BTreeMap<OpeningId, (AsOf, Hash)>, AuditError> {
     let origin = LogStorage::from_location(config, &Location::Kafka(None)).map_err(AuditError::log)?;
     let partitions = origin.partitions(config).map_err(AuditError::log)?;
@@ -116,15 +118,23 @@ async fn opening_end_positions(config: &Config) -> Result<BTreeMap<OpeningId, (A
     let mut ends = BTreeMap::new();
     while let Some(appended) = reading.source().more().await.map_err(AuditError::log)? {
         for stored in appended.records {
-            if let Some(opening) = stored.record.key {
+            let Some(opening) = &stored.record.key else { continue };
+            // An export of the opening reports a record that cannot be decoded.
+            let is_exported = ends.contains_key(opening)
+                || stored.record.event().ok().is_none_or(|event| starts_real_sale(&event, opening));
+            if is_exported {
                 ends.insert(
-                    opening,
+                    opening.clone(),
                     (AsOf::one(appended.partition, stored.offset + 1), stored.record.headers.chain),
                 );
             }
         }
     }
     Ok(ends)
+}
+
+fn starts_real_sale(event: &Event, opening: &OpeningId) -> bool {
+    matches!(event, Event::OpeningScheduled(scheduled) if !scheduled.is_rehearsal(opening))
 }
 
 #[cfg(test)]

@@ -4,9 +4,10 @@ use sqlx::migrate::{MigrateError, Migration};
 use sqlx::{AssertSqlSafe, Executor, PgConnection};
 use tracing::info;
 
-/// Starts a migration that consists only of statements with [`CREATE_PREFIX`], one per line.
+/// Starts a migration that consists only of statements with [`CREATE_PREFIX`] or [`DROP_PREFIX`], one per line.
 const MARKER: &str = "-- Concurrent indexes";
 const CREATE_PREFIX: &str = "CREATE INDEX IF NOT EXISTS ";
+const DROP_PREFIX: &str = "DROP INDEX IF EXISTS ";
 
 /// A build waits for every older transaction, such as a backup's, but blocks neither reads nor writes meanwhile.
 const TIMEOUTS_SQL: &str = "SET statement_timeout = 0; SET lock_timeout = '10min'";
@@ -51,13 +52,19 @@ pub(super) fn are_concurrent(migration: &Migration) -> bool {
     migration.sql.as_str().starts_with(MARKER)
 }
 
-/// Builds those of the migration's indexes that are missing or unfinished.
+/// Builds those of the migration's indexes that are missing or unfinished, and then drops those that they replace.
 pub(super) async fn build(connection: &mut PgConnection, migration: &Migration) -> Result<(), MigrateError> {
     connection.execute(TIMEOUTS_SQL).await?;
 
     for index in migration.sql.as_str().lines().filter_map(Index::parse) {
         let built = index.build(connection).await;
         built.map_err(|error| MigrateError::ExecuteMigration(error, migration.version))?;
+    }
+
+    for index in migration.sql.as_str().lines().filter_map(|line| line.strip_prefix(DROP_PREFIX)) {
+        let dropped =
+            connection.execute(AssertSqlSafe(format!("DROP INDEX CONCURRENTLY IF EXISTS {index}"))).await;
+        dropped.map_err(|error| MigrateError::ExecuteMigration(error, migration.version))?;
     }
     Ok(())
 }
@@ -73,6 +80,7 @@ mod tests {
         let statements = Vec::from_iter(lines.filter(|line| !line.is_empty() && !line.starts_with("--")));
 
         assert!(!statements.is_empty());
-        assert_eq!(statements.into_iter().find(|line| Index::parse(line).is_none()), None);
+        let is_unknown = |line: &&str| Index::parse(line).is_none() && !line.starts_with(DROP_PREFIX);
+        assert_eq!(statements.into_iter().find(is_unknown), None);
     }
 }

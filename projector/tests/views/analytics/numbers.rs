@@ -153,9 +153,11 @@ async fn analytics_views_match_the_hand_computed_figures() {
             query_json_rows(&database, totals).await,
             [json!({"joined": 6, "admitted": 6, "booked": 3, "capacity": 5, "sold": 4})]
         );
-        let end_offsets =
-            EndOffsets { offsets: vec![small_sale().log.len() as u64 + 2], at: Timestamp::now() };
-        PostgresSeatEvents::new(database.pool.clone()).keep_ends(&end_offsets).await.unwrap();
+        for lag in [0, 2] {
+            let end_offsets =
+                EndOffsets { offsets: vec![small_sale().log.len() as u64 + lag], at: Timestamp::now() };
+            PostgresSeatEvents::new(database.pool.clone()).keep_ends(&end_offsets).await.unwrap();
+        }
         let opening =
             "SELECT title, rehearsal, behind, rules ->> 'capacity' AS capacity FROM analytics.openings_v1";
         assert_eq!(

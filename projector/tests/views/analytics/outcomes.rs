@@ -255,6 +255,7 @@ async fn outcome_views_cover_openings_projected_before_the_upgrade() {
     MIGRATIONS.run_to(LAST_MIGRATION_BEFORE_OUTCOMES, &**pool).await.unwrap();
     super::upgrades::add_venue_payment_tables(&database).await;
     super::upgrades::add_hall_tables(&database).await;
+    super::upgrades::apply_early(&database, super::upgrades::FIRST_LOG_ENDS_MIGRATION).await;
     grant_analyst_access(pool, &role).await.unwrap();
     let seat_events = PostgresSeatEvents::new(pool.clone());
     for batch in split_into_batches(&log, &[20]) {

@@ -2,6 +2,7 @@
 //! the SQL views.
 
 use serde_json::{Value, json};
+use sqlx::AssertSqlSafe;
 use usher_events::ids::Ticket;
 use usher_events::time::Timestamp;
 use usher_opening::{Command, ShowingPatch};
@@ -11,6 +12,7 @@ use crate::analytics::analysts::execute_all;
 use crate::analytics::booked_seats::database_with;
 use crate::analytics::numbers::query_json_rows;
 use crate::analytics::outcomes::run_documented_query;
+use crate::analytics::rehearsals::query_with_rehearsals;
 
 fn time(text: &str) -> Timestamp {
     Timestamp::parse_rfc3339(text).unwrap()
@@ -108,6 +110,37 @@ async fn a_showing_has_its_hall_capacity_and_local_business_day() {
 }
 
 #[tokio::test]
+async fn a_filter_on_the_business_day_follows_a_change_of_the_time_zone_data() {
+    let mut sale = sale_with_every_kind_of_payment();
+    reschedule(&mut sale, "2030-07-06T16:00:00Z", "Asia/Seoul");
+    let database = database_with(&sale).await;
+    let assert_only_on = async |expected: &str| {
+        let mut session = database.pool.begin().await.unwrap();
+        sqlx::raw_sql("SET LOCAL enable_seqscan = off").execute(&mut *session).await.unwrap();
+        for (view, rows) in [("showings_v2", 1), ("booked_seats_v3", 5)] {
+            for day in ["2030-07-05", "2030-07-06", "2030-07-07"] {
+                let query = format!("SELECT count(*) FROM analytics.{view} WHERE business_day = '{day}'");
+                let found: i64 =
+                    sqlx::query_scalar(AssertSqlSafe(query)).fetch_one(&mut *session).await.unwrap();
+                assert_eq!(found, if day == expected { rows } else { 0 }, "{view} on {day}");
+            }
+        }
+    };
+    assert_only_on("2030-07-06").await;
+
+    // A test cannot replace Postgres's data, so this gives the stored zone the rules of another.
+    for (rules, day) in [("Pacific/Kiritimati", "2030-07-07"), ("Etc/GMT+12", "2030-07-05")] {
+        let change = format!(
+            "CREATE OR REPLACE FUNCTION analytics.current_zone_name(time_zone text) RETURNS text
+             LANGUAGE sql IMMUTABLE AS $$ SELECT '{rules}' $$"
+        );
+        execute_all(&database.pool, &[change]).await;
+        assert_only_on(day).await;
+    }
+    database.remove().await;
+}
+
+#[tokio::test]
 async fn a_showing_whose_sale_has_ended_keeps_only_its_held_and_booked_seats_as_capacity() {
     let mut sale = ScriptedSale::new(json!({}));
     sale.advance_to(1);
@@ -131,7 +164,7 @@ async fn only_a_generated_id_marks_a_rehearsal_without_its_title() {
         [("rehearsal-dinner", false), ("rehearsal-2027", false), ("rehearsal-1790000000", true)]
     {
         execute_all(&database.pool, &[format!("UPDATE analytics.changes SET opening = '{opening}'")]).await;
-        let found = query_json_rows(&database, "SELECT rehearsal FROM analytics.openings_v1").await;
+        let found = query_with_rehearsals(&database, "SELECT rehearsal FROM analytics.openings_v1").await;
         assert_eq!(found, [json!({"rehearsal": is_rehearsal})], "{opening}");
     }
     database.remove().await;

@@ -30,6 +30,7 @@ const PAYMENT_METHODS_MIGRATION: i64 = 48;
 const EXCHANGES_MIGRATION: i64 = 51;
 const TRIGGERS_MIGRATION: i64 = 65;
 const RECEIVER_FILTERS_MIGRATION: i64 = 74;
+pub(crate) const FIRST_LOG_ENDS_MIGRATION: i64 = 80;
 const HALL_MIGRATIONS: [i64; 5] = [54, 55, 58, 61, 62];
 pub(crate) const LAST_MIGRATION_BEFORE_INDEXES: i64 = 42;
 
@@ -49,7 +50,7 @@ pub(crate) async fn add_hall_tables(database: &PostgresDatabase) {
 }
 
 /// Applies one migration without those before it, and without recording it. It skips tables that do not exist yet.
-async fn apply_early(database: &PostgresDatabase, version: i64) {
+pub(crate) async fn apply_early(database: &PostgresDatabase, version: i64) {
     let migration = MIGRATIONS.iter().find(|it| it.version == version).unwrap();
     let sql = migration.sql.as_str().replace("ALTER TABLE ", "ALTER TABLE IF EXISTS ");
     sqlx::raw_sql(AssertSqlSafe(sql)).execute(&database.pool).await.unwrap();
@@ -149,11 +150,16 @@ async fn migrations_of_views_do_not_wait_for_writers_and_update_existing_analyst
 
     for migration in MIGRATIONS.iter().filter(|it| it.version > LAST_MIGRATION_BEFORE_BOOKED_SEATS) {
         // New columns, triggers and index builds wait for open transactions. `storage/indexes.rs` tests that a build blocks none.
-        let waits_for_writers =
-            [VENUE_PAYMENTS_MIGRATION, EXCHANGES_MIGRATION, TRIGGERS_MIGRATION, RECEIVER_FILTERS_MIGRATION]
-                .contains(&migration.version)
-                || HALL_MIGRATIONS.contains(&migration.version)
-                || migration.sql.as_str().starts_with("-- Concurrent indexes");
+        let waits_for_writers = [
+            VENUE_PAYMENTS_MIGRATION,
+            EXCHANGES_MIGRATION,
+            TRIGGERS_MIGRATION,
+            RECEIVER_FILTERS_MIGRATION,
+            FIRST_LOG_ENDS_MIGRATION,
+        ]
+        .contains(&migration.version)
+            || HALL_MIGRATIONS.contains(&migration.version)
+            || migration.sql.as_str().starts_with("-- Concurrent indexes");
         let writer = if waits_for_writers { None } else { Some(start_writing().await) };
 
         MIGRATIONS.run_to(migration.version, &*database.pool).await.unwrap();

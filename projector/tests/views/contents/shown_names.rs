@@ -11,6 +11,7 @@ use usher_projector::directory::postgres::PostgresDirectory;
 use usher_projector::directory::{DirectoryReader, OpeningSelection};
 
 use crate::analytics::numbers::{project_analytics, query_json_rows};
+use crate::analytics::rehearsals::query_with_rehearsals;
 use crate::support::fixtures::*;
 use crate::support::history::{LogEntry, PARTITION, records};
 use crate::support::random_history::showing;
@@ -113,7 +114,7 @@ async fn the_rehearsal_field_overrides_the_title() {
     project_analytics(&database, &records(&history), 100).await;
 
     let rehearsals =
-        query_json_rows(&database, "SELECT opening FROM analytics.openings_v1 WHERE rehearsal").await;
+        query_with_rehearsals(&database, "SELECT opening FROM analytics.openings_v1 WHERE rehearsal").await;
     assert_eq!(rehearsals, [json!({"opening": "encore"})]);
 
     let directory = PostgresDirectory::new(database.pool.clone());

@@ -4,15 +4,18 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::join_all;
+use sqlx::{AssertSqlSafe, PgPool};
 use usher_events::event::OpeningClosed;
+use usher_events::time::Timestamp;
 use usher_log::Log;
 use usher_projector::analytics::grant_analyst_access;
-use usher_projector::progress::StoredProgress;
+use usher_projector::progress::{EndOffsets, StoredProgress};
 use usher_projector::projection::skip;
 use usher_projector::store::Store;
 use usher_projector::view_rebuild::{RebuildError, ViewRebuild};
 
 use super::restored::Deployment;
+use crate::analytics::numbers::view_names;
 use crate::contents::every_event::every_event;
 use crate::storage::resumed::log_with_records;
 use crate::support::fixtures::*;
@@ -71,6 +74,66 @@ async fn corrupt_views_are_repaired_and_analysts_see_which_are_incomplete() {
 
     assert_eq!(incomplete().await, [""; 0]);
     assert_eq!(deployment.dump_contents(&history).await, intact);
+    deployment.database.remove().await;
+}
+
+/// Returns a view's rows as text, or `None` if it fails because of a rebuild.
+async fn rows_unless_rebuilding(pool: &PgPool, view: &str) -> Option<Vec<String>> {
+    let query = format!("SELECT v::text FROM analytics.{view} v ORDER BY 1");
+    let rows = sqlx::query_scalar(AssertSqlSafe(query)).fetch_all(pool).await;
+    rows.inspect_err(|error| assert!(error.to_string().contains("usher is rebuilding"), "{view}: {error}"))
+        .ok()
+}
+
+#[tokio::test]
+async fn during_a_rebuild_an_sql_view_either_fails_or_is_complete() {
+    let records = records(&every_event().0);
+    let log: Arc<dyn Log> = log_with_records(&records).await;
+    let deployment = Deployment::built_from(&records).await;
+    let pool = &deployment.database.pool;
+    let mut complete = Vec::new();
+    for view in view_names(&deployment.database).await {
+        complete.push((rows_unless_rebuilding(pool, &view).await.unwrap(), view));
+    }
+
+    for store in deployment.stores() {
+        let projection = store.projection();
+        let rebuild = deployment.prepare(&log, store).await.unwrap();
+        rebuild.request().await.unwrap();
+        rebuild.clear().await.unwrap();
+
+        let mut failing = Vec::new();
+        for (expected, view) in &complete {
+            match rows_unless_rebuilding(pool, view).await {
+                Some(rows) => assert_eq!(&rows, expected, "{view} without {projection}"),
+                None => failing.push(view.as_str()),
+            }
+        }
+        let is_read_for_revenue = !["queue", "history", "demand"].contains(&projection);
+        assert_eq!(failing.contains(&"booked_seats_v3"), is_read_for_revenue, "{projection}");
+
+        let projections = start_projections(&log, deployment.stores(), &Arc::default());
+        WAIT.until("the rebuild", async || rebuild.progress().await.unwrap().is_complete).await;
+        projections.stop().await;
+    }
+    deployment.database.remove().await;
+}
+
+#[tokio::test]
+async fn sql_views_fail_while_an_empty_database_fills_but_not_when_they_lag_afterwards() {
+    let records = records(&every_event().0);
+    let deployment = Deployment::built_from(&records[..5]).await;
+    let is_served_with_log_end = async |end: usize| {
+        for store in deployment.stores() {
+            store.keep_ends(&EndOffsets { offsets: vec![end as u64], at: Timestamp::now() }).await.unwrap();
+        }
+        rows_unless_rebuilding(&deployment.database.pool, "booked_seats_v3").await.is_some()
+    };
+    assert!(!is_served_with_log_end(records.len()).await);
+
+    deployment.run_projectors(&records, 1).await;
+
+    assert!(is_served_with_log_end(records.len() + 1_000).await);
     deployment.database.remove().await;
 }
 
