@@ -6,6 +6,7 @@ import { DRAFT_KEY_PREFIX, requestBody, draftId, seatsOf, warnings } from "./dra
 import { doubts } from "./draft-checks.js";
 import { laterPricesOf, unsoldSeats } from "./draft-facts.js";
 import { placeOf } from "./draft-names.js";
+import { offerNewStandards } from "./new-standards.js";
 import { shortList } from "../widgets/long-lists.js";
 import { findOriginChanges, originChangeElements } from "./origin-changes.js";
 import { draftSummary, scheduledShowings } from "./draft-schedule.js";
@@ -45,6 +46,7 @@ export async function scheduleOpening(shell, opening, body, draft) {
     await Promise.all([deleteStored(DRAFT_KEY_PREFIX + draft.key), rememberBands(opening, bandsToRemember(draft))]);
   shell.saw(opening, response.as_of);
   await shell.go("tonight", { opening });
+  if (draft) await offerNewStandards(shell, opening, draft);
   void showFansLink(opening);
 }
 

@@ -120,8 +120,8 @@ async function findElsewhere(shell, own, changes, typed) {
  * @param {Shell} shell @param {OpeningClient} own @param {StandardChange[]} changes
  * @param {TypedBands | null} [typed] Set if the bands change too */
 export async function offerToOtherOpenings(shell, own, changes, typed = null) {
-  // What staff try out in a rehearsal must not change a real sale.
-  if (changes.length === 0 || own.status.rehearsal) return false;
+  // What staff try out in a rehearsal must not change a real sale. A new opening may have no status yet.
+  if (changes.length === 0 || own.status?.rehearsal) return false;
   const found = await findElsewhere(shell, own, changes, typed).catch(async (error) => {
     if (!(error instanceof ApiError)) throw error;
     await infoDialog(messages.otherOpeningsUnread, []);

@@ -11,6 +11,7 @@ import {
   closeContexts,
   confirmDialog,
   csvFile,
+  dropFile,
   goToScreen,
   goToStep,
   inHours,
@@ -260,6 +261,39 @@ test("a rise from now on reaches only the ticked openings, and a draft from befo
     [krw(15_000), ["lasting G8 broken"]],
   );
   await closeContexts(context, colleague.context());
+});
+
+test("a draft's new standard prices are offered to a later week, but not to an earlier one", async () => {
+  const earlier = await publishWeek("Lyra", [10, 11]);
+  const later = await publishWeek("Lyra", [24]);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { opening: earlier });
+  /** @param {string} id @param {number} day @param {string} purpose */
+  async function prepareWithTable(id, day, purpose) {
+    await startNext(page, id);
+    await chooseSchedule(page, [day]);
+    await applySchedule(page);
+    await goToStep(page, "prices");
+    await dropFile(page, "[data-hall]", "table.csv", "Category,Price\nAll,15000\n");
+    await page.check(`[name=table-purpose][value=${purpose}]`);
+    await confirmDialog(page);
+    await goToStep(page, "publish");
+  }
+
+  await prepareWithTable("lyra-gala", 16, "one_off_prices");
+  await publish(page);
+
+  await prepareWithTable("lyra-2", 17, "new_standard");
+  await page.click("[name=publish]");
+  await waitForText(page, "dialog", /Change other openings too\?.*₩14,000 → ₩15,000/);
+  assert.equal(await page.locator("[name=other-opening]").count(), 1);
+  await page.check(`[name=other-opening][value="${later}"]`);
+  await page.click("dialog [value=yes]");
+
+  await page.waitForSelector("dialog [name=link]");
+  await pollOpening(service, later, "/showings/day-24", ({ prices }) => prices?.category_prices.All.amount === 15_000);
+  assert.equal(await standardOf(earlier), 14_000);
+  await closeContexts(context);
 });
 
 test("an imported showing gets a lasting block, and a table that is limited to it leaves the standard alone", async () => {
