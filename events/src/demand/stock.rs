@@ -17,7 +17,8 @@ use crate::venues::{is_reserved_seat, name_key, showings_in};
 /// The seats of a plan. Postgres stores this as JSON.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlanStock {
-    seats: BTreeSet<SeatId>,
+    /// Sorted.
+    seats: Vec<SeatId>,
     blocked: BTreeSet<SeatId>,
     kinds: BTreeMap<SeatId, SeatKind>,
 }
@@ -26,10 +27,35 @@ impl From<&Plan> for PlanStock {
     fn from(plan: &Plan) -> Self {
         let kinds = plan.details.kinds.iter().filter(|(_, kind)| **kind != SeatKind::RestrictedView);
 
+        let seats = BTreeSet::from_iter(plan.seating.seats().map(|seat| seat.seat_guid.clone()));
+
         Self {
-            seats: plan.seating.seats().map(|seat| seat.seat_guid.clone()).collect(),
+            seats: Vec::from_iter(seats),
             blocked: plan.details.initially_blocked().into_iter().cloned().collect(),
             kinds: kinds.map(|(seat, kind)| (seat.clone(), *kind)).collect(),
+        }
+    }
+}
+
+impl PlanStock {
+    fn position(&self, seat: &SeatId) -> Option<usize> {
+        self.seats.binary_search(seat).ok()
+    }
+}
+
+/// One bit for each of a plan's seats.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+struct SeatBits(Vec<u32>);
+
+impl SeatBits {
+    fn get(&self, position: usize) -> bool {
+        self.0.get(position / 32).is_some_and(|word| word & (1 << (position % 32)) != 0)
+    }
+
+    fn set(&mut self, position: usize, value: bool) {
+        if self.get(position) != value {
+            self.0.resize(self.0.len().max(position / 32 + 1), 0);
+            self.0[position / 32] ^= 1 << (position % 32);
         }
     }
 }
@@ -41,7 +67,7 @@ struct SpecialSeat {
     is_unsold: bool,
 }
 
-/// The seats of a showing. It counts ordinary seats without listing them, because Postgres stores it as JSON after
+/// The seats of a showing. It does not list the ordinary ones by id, because Postgres stores it as JSON after
 /// every booking.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ShowingStock {
@@ -57,6 +83,9 @@ pub struct ShowingStock {
     /// How many seats are free or held.
     unsold: i64,
     special: BTreeMap<SeatId, SpecialSeat>,
+    /// The booked and the blocked seats, because another plan may make any of them special. Rows of 0.9.0 lack them.
+    #[serde(default)]
+    taken: SeatBits,
 }
 
 impl ShowingStock {
@@ -70,19 +99,23 @@ impl ShowingStock {
             booked: 0,
             unsold: 0,
             special: BTreeMap::new(),
+            taken: SeatBits::default(),
         }
     }
 
-    /// Takes on the seats of `plan`. Those of the `former` plan keep their states, and one that only now becomes special
-    /// is assumed to be unsold.
+    /// Takes on the seats of `plan`. Those of the `former` plan keep their states.
     fn furnish(&mut self, plan: &PlanStock, former: Option<&PlanStock>) {
-        let is_new = |seat: &SeatId| former.is_none_or(|former| !former.seats.contains(seat));
-        let starts_blocked = |seat: &SeatId| is_new(seat) && plan.blocked.contains(seat);
-
-        self.unsold += plan.seats.iter().filter(|seat| is_new(seat) && !starts_blocked(seat)).count() as i64;
+        let formerly_taken = std::mem::take(&mut self.taken);
+        for (position, seat) in plan.seats.iter().enumerate() {
+            let kept = former.and_then(|former| former.position(seat));
+            let is_taken = kept.map_or_else(|| plan.blocked.contains(seat), |kept| formerly_taken.get(kept));
+            self.taken.set(position, is_taken);
+            self.unsold += i64::from(kept.is_none() && !is_taken);
+        }
 
         let special = plan.kinds.iter().map(|(seat, kind)| {
-            let is_unsold = self.special.get(seat).map_or(!starts_blocked(seat), |known| known.is_unsold);
+            let is_taken = plan.position(seat).is_some_and(|position| self.taken.get(position));
+            let is_unsold = self.special.get(seat).map_or(!is_taken, |known| known.is_unsold);
             (seat.clone(), SpecialSeat { kind: *kind, is_unsold })
         });
         self.special = special.collect();
@@ -97,12 +130,21 @@ impl ShowingStock {
         self.special.retain(|seat, it| it.kind != SeatKind::House || !showing.released.contains(seat));
     }
 
-    fn change_seats(&mut self, seats: &[SeatId], before: SeatState, after: SeatState) {
+    fn change_seats(
+        &mut self,
+        plan: Option<&PlanStock>,
+        seats: &[SeatId],
+        before: SeatState,
+        after: SeatState,
+    ) {
         let change = |counts: fn(SeatState) -> bool| i64::from(counts(after)) - i64::from(counts(before));
 
         self.unsold += change(is_unsold) * seats.len() as i64;
         self.booked += change(|state| state == SeatState::Booked) * seats.len() as i64;
         for seat in seats {
+            if let Some(position) = plan.and_then(|plan| plan.position(seat)) {
+                self.taken.set(position, !is_unsold(after));
+            }
             if let Some(special) = self.special.get_mut(seat) {
                 special.is_unsold = is_unsold(after);
             }
@@ -161,7 +203,7 @@ impl Stock {
             if let Some((showing, before, after)) = stock_change(&entry)
                 && let Some(stock) = self.showings.get_mut(showing)
             {
-                stock.change_seats(entry.seats, before, after);
+                stock.change_seats(self.plans.get(&stock.plan), entry.seats, before, after);
             }
         }
 

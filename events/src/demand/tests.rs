@@ -361,3 +361,20 @@ fn a_larger_hall_keeps_the_bookings_and_adds_its_seats() {
     sale.book(ANN, "gangnam", &["A3"]);
     assert_eq!(sale.gangnam_sold_out_at(), Some(sale.now));
 }
+
+#[test]
+fn a_booked_seat_that_becomes_a_house_seat_leaves_the_others_on_sale() {
+    for (house_seat, last_seats) in [("A1", &["A0", "A2"][..]), ("A2", &["A0"])] {
+        let mut sale = Sale::new();
+        sale.book(ANN, "gangnam", &["A1"]);
+        let three = plan(&["A0", "A1", "A2"], &json!({"kinds": {house_seat: "house"}}));
+        sale.log("PlanAdded", json!({"name": "three", "plan": three}));
+        sale.log("HallChanged", json!({"showing": showing("gangnam", "Gangnam", "three"), "fresh": false}));
+
+        for seat in last_seats {
+            assert_eq!(sale.gangnam_sold_out_at(), None, "{seat} is still on sale");
+            sale.book(ANN, "gangnam", &[seat]);
+        }
+        assert_eq!(sale.gangnam_sold_out_at(), Some(sale.now));
+    }
+}

@@ -5,7 +5,7 @@ use std::hash::Hash;
 
 use serde::de::DeserializeOwned;
 use sqlx::{AssertSqlSafe, PgConnection};
-use usher_events::demand::{Demand, DemandRecord, ShowingStock, Stock, changed_showings, fan_steps};
+use usher_events::demand::{Demand, DemandRecord, Stock, changed_showings, fan_steps};
 use usher_events::ids::OpeningId;
 use usher_events::policy::Policy;
 
@@ -42,14 +42,9 @@ impl OpeningTables<'_> {
         let ids = changed.iter().map(|(showing, _)| showing.to_string());
         stock.showings = self.rows("demand_showings", "showing", "showing = value", ids.collect()).await?;
 
-        // Plans are large, and only needed by a showing that is new or moves to another hall.
-        let mut plans = BTreeSet::new();
-        for (showing, plan) in &changed {
-            let former = stock.showings.get(*showing).map(|known: &ShowingStock| &known.plan);
-            if plan.is_some() && *plan != former {
-                plans.extend(plan.iter().chain(&former).map(ToString::to_string));
-            }
-        }
+        let former = stock.showings.values().map(|known| &known.plan);
+        let plans =
+            former.chain(changed.iter().filter_map(|(_, plan)| *plan)).map(ToString::to_string).collect();
         stock.plans = self.rows("demand_plans", "plan", "plan = value", plans).await?;
 
         // A venue's other showings matter only when one of them runs out of seats, which a trial run reveals.
