@@ -642,7 +642,8 @@ export interface paths {
         head?: never;
         /**
          * Take seats out of service, put them back, set standard prices, or rename a venue or hall.
-         * @description All facts are recorded, or none. A box-office key can state only those about seats.
+         * @description All facts are recorded, or none. Those about seats then apply in every opening that has the hall and that the key
+         *     reaches. A box-office key can state only those about seats.
          */
         patch: operations["state_hall_facts"];
         trace?: never;
@@ -5542,6 +5543,8 @@ export interface components {
             over_at?: string | null;
             /** @description In `hall-in-use` problems, up to 100 showings that are in the way. */
             overlaps?: {
+                /** @description True if the two only may overlap, because the earlier one has no `ends_at`. */
+                end_unknown?: boolean | null;
                 /**
                  * Format: date-time
                  * @description When the other showing ends, or is assumed to.

@@ -9,5 +9,5 @@ mod shown_names;
 pub use self::facts::{HallFacts, HallPlace, SeatsInService, SeatsOutOfService, ShownName, StandardPrices};
 pub use self::keys::{HallKey, hall_key, hall_name};
 pub use self::labels::SeatLabels;
-pub use self::occupancy::{ASSUMED_LENGTH_MS, Period, is_overlap, occupied_periods};
+pub use self::occupancy::{ASSUMED_LENGTH_MS, LONG_FILM_MS, Period, is_overlap, occupied_periods};
 pub use self::shown_names::{PlaceKey, ShownNames};

@@ -5,10 +5,11 @@ use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::future::{BoxFuture, try_join_all};
+use futures::future::{BoxFuture, join_all, try_join_all};
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 use usher_events::ids::OpeningId;
+use usher_http::auth::venues::KeyReach;
 use usher_log::Partition as PartitionId;
 use usher_log::record::Offset;
 use usher_opening::{HallClaim, HallFindings, Refusal, Request};
@@ -47,8 +48,18 @@ pub struct ReservedCommand {
 pub struct HallQuestion {
     /// The opening that asks.
     pub opening: OpeningId,
-    /// What it has reserved.
+    /// What it has reserved, or was told about seats.
     pub claim: Arc<HallClaim>,
+    /// For a claim about seats, who stated it. The partition then applies it to its openings, and finds nothing.
+    pub stated_by: Option<Arc<StatingStaff>>,
+}
+
+/// The sender of a statement about seats. It applies only in the openings that their key reaches.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct StatingStaff {
+    /// The content of their [`Actor::Operator`](usher_events::ids::Actor::Operator).
+    pub(crate) operator: String,
+    pub(crate) reach: KeyReach<'static>,
 }
 
 /// A partition's answer to a [`HallQuestion`].
@@ -141,6 +152,25 @@ impl Writers {
                 reply => return Ok(reply),
             }
         }
+    }
+
+    /// Has every partition apply the claim about seats that `opening` has accepted. Returns whether that is durable in all.
+    pub(crate) async fn pass_on(&self, opening: OpeningId, claim: HallClaim, staff: StatingStaff) -> bool {
+        let question = &HallQuestion { opening, claim: Arc::new(claim), stated_by: Some(Arc::new(staff)) };
+        let deadline = Instant::now() + ASKING_TIME;
+
+        let outcomes = join_all((0..self.partition_count()).map(|partition| async move {
+            let mut failures = 0;
+            while self.ask(partition, question).await.is_err() {
+                if Instant::now() >= deadline {
+                    return false;
+                }
+                tokio::time::sleep(RETRY_BACKOFF.jittered(failures, rand::random())).await;
+                failures += 1;
+            }
+            true
+        }));
+        !outcomes.await.contains(&false)
     }
 
     async fn ask_others(

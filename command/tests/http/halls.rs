@@ -149,7 +149,10 @@ async fn a_seat_that_is_out_of_service_cannot_be_held_or_freed_until_it_is_back(
 async fn sells_g7(instance: &Instance, id: &str, day: i64, mut body: Value) -> bool {
     body["showings"][0]["starts_at"] = json!(timestamp_from_now(day * 86_400));
     instance.send(&publish(id, &body)).await.expect_status(201);
+    holds_g7(instance, id).await
+}
 
+async fn holds_g7(instance: &Instance, id: &str) -> bool {
     let hold = put(format!("/v1/openings/{id}/holds/{}", test_id(1))).bearer(OPERATOR_KEY);
     let response = instance.send(&hold.json(&json!({"showing": "evening", "seats": ["G7"]}))).await;
     let is_held = response.status == 201;
@@ -173,6 +176,111 @@ async fn later_openings_inherit_a_broken_seat_until_it_is_repaired_in_any_of_the
     let repair = patch("/v1/openings/week-2/halls").bearer(OPERATOR_KEY).idempotency_key(1).json(&repaired);
     instance.send(&repair).await.expect_status(200);
     assert!(sells_g7(&instance, "week-3", 15, at_venue("Gangnam")).await);
+}
+
+/// Publishes the openings on successive days.
+async fn publish_days(instance: &Instance, ids: &[&str], mut body: Value) {
+    for (day, id) in (2..).zip(ids) {
+        body["showings"][0]["starts_at"] = json!(timestamp_from_now(day * 86_400));
+        instance.send(&publish(id, &body)).await.expect_status(201);
+    }
+}
+
+fn state_g7(id: &str, key: u128, is_broken: bool) -> TestRequest {
+    let facts = match is_broken {
+        true => json!({"out_of_service": [{"plan": "hall-1", "seats": ["G7"], "reason": "broken"}]}),
+        false => json!({"in_service": [{"plan": "hall-1", "seats": ["G7"]}]}),
+    };
+    patch(format!("/v1/openings/{id}/halls")).bearer(OPERATOR_KEY).idempotency_key(500 + key).json(&facts)
+}
+
+#[tokio::test]
+async fn a_seat_breaks_and_is_repaired_in_every_opening_of_its_hall_on_any_instance() {
+    let log = SimulatedLog::new(PARTITION_COUNT);
+    let instances = [start_listening_instance(&log, 0).await, start_listening_instance(&log, 1).await];
+    instances[0].assign(&[0, 1]);
+    instances[1].assign(&Vec::from_iter(2..PARTITION_COUNT));
+    let has_owners = async || instances.iter().all(|it| it.writers().ownerless_partitions().is_empty());
+    POLLING_WAIT.until("every partition to have an owner", has_owners).await;
+
+    let instance = &instances[0];
+    let weeks = ["w1", "w2", "w3", "w4", "w5", "w6"];
+    let partitions = weeks.map(|id| instance.writers().partition_of(&id.parse().unwrap()));
+    assert!(partitions.iter().any(|it| *it < 2) && partitions.iter().any(|it| *it >= 2), "{partitions:?}");
+    publish_days(instance, &weeks, at_venue("Gangnam")).await;
+    publish_days(instance, &["jeju"], at_venue("Jeju")).await;
+
+    instance.send(&state_g7("w1", 1, true)).await.expect_status(200);
+    for week in weeks {
+        assert!(!holds_g7(instance, week).await, "{week} sells a broken seat");
+    }
+    assert!(holds_g7(instance, "jeju").await);
+
+    instance.send(&state_g7("w2", 2, false)).await.expect_status(200);
+    let late_retry = state_g7("w1", 1, true);
+    instance.send(&late_retry).await.expect_status(200);
+    for week in weeks {
+        assert!(holds_g7(instance, week).await, "{week} withholds a repaired seat");
+    }
+}
+
+#[tokio::test]
+async fn a_broken_seat_crosses_neither_a_key_s_limits_nor_those_of_a_rehearsal() {
+    let instance = Instance::new().await;
+    publish_days(&instance, &["play-1", "play-2", "film"], opening(60)).await;
+    let mut rehearsal = opening(60);
+    rehearsal["rehearsal"] = json!(true);
+    publish_days(&instance, &["play-test", "load-test"], rehearsal).await;
+
+    instance.send(&state_g7("load-test", 1, true)).await.expect_status(200);
+    instance.send(&state_g7("play-1", 2, true).bearer(RESTRICTED_OPERATOR_KEY)).await.expect_status(200);
+
+    assert!(!holds_g7(&instance, "play-2").await);
+    assert!(holds_g7(&instance, "film").await);
+    assert!(holds_g7(&instance, "play-test").await);
+}
+
+#[tokio::test]
+async fn a_broken_seat_is_not_confirmed_until_every_partition_has_it() {
+    let log = SimulatedLog::new(PARTITION_COUNT);
+    let owner = start_listening_instance(&log, 0).await;
+    owner.own_all_partitions().await;
+    let partition_of = |id: &str| owner.writers().partition_of(&id.parse().unwrap());
+    let other = ["w2", "w3", "w4"].into_iter().find(|id| partition_of(id) != partition_of("w1")).unwrap();
+    publish_days(&owner, &["w1", other], opening(60)).await;
+
+    let silent = partition_of(other);
+    let (_socket, address) = refusing_address();
+    let unreachable = instance_at(&log, 1, &address, FORWARD_TIMEOUT);
+    owner.assign(&Vec::from_iter((0..PARTITION_COUNT).filter(|partition| *partition != silent)));
+    unreachable.assign(&[silent]);
+    let has_moved = async || {
+        !owner.writers().owned_partitions().contains(&silent)
+            && owner.writers().ownerless_partitions().is_empty()
+    };
+    POLLING_WAIT.until("the partition to move", has_moved).await;
+
+    let broken = state_g7("w1", 1, true);
+    owner.send(&broken).await.expect_problem(503, "outcome-unknown");
+    assert!(!holds_g7(&owner, "w1").await);
+
+    unreachable.assign(&[]);
+    owner.own_all_partitions().await;
+    owner.send(&broken).await.expect_status(200);
+    assert!(!holds_g7(&owner, other).await);
+}
+
+#[tokio::test]
+async fn a_move_to_just_before_another_opening_s_showing_needs_an_end() {
+    let instance = Instance::new().await;
+    publish_days(&instance, &["next", "concert"], opening(60)).await;
+    let mut moved = json!({"starts_at": timestamp_from_now(2 * 86_400 - 5_400)});
+
+    let refused = instance.send_expecting_refusal(change("showings/evening", 1, &moved)).await;
+    assert_eq!(refused.expect_problem(409, "hall-in-use")["overlaps"][0]["end_unknown"], true);
+
+    moved["ends_at"] = json!(timestamp_from_now(2 * 86_400 - 600));
+    instance.send(&change("showings/evening", 2, &moved)).await.expect_status(200);
 }
 
 #[tokio::test]

@@ -28,7 +28,7 @@ fn an_evicted_openings_showing_is_still_found_by_a_question() {
         panic!("the rival's schedule must be valid")
     };
     let claim = Arc::new(rival.hall_claim(&event).unwrap());
-    let question = HallQuestion { opening: OpeningId::new("rival").unwrap(), claim };
+    let question = HallQuestion { opening: OpeningId::new("rival").unwrap(), claim, stated_by: None };
     let submitted = SubmittedQuestion { question, patience_until: Timestamp::MAX, reply_to: u64::MAX };
     cluster.partition(0).submit_question(Box::new(submitted), now);
     cluster.tick(0);

@@ -1,5 +1,6 @@
 //! What staff state about halls: seats out of service, standard prices, places and names.
 
+mod news;
 mod service;
 mod stated;
 mod statement;
@@ -9,6 +10,7 @@ use usher_events::halls::{HallFacts, ShownName};
 use usher_events::time::Timestamp;
 use usher_events::venues::showings_in;
 
+pub(crate) use self::news::SeatNews;
 pub(crate) use self::stated::StatedHalls;
 pub(crate) use self::statement::Statement;
 use crate::inventory::SeatChanges;
@@ -21,13 +23,7 @@ impl Opening {
             self.check_manages(&request.venues)?;
         }
 
-        let statement = Statement {
-            halls: self.inventory.halls(),
-            showings: self.inventory.all_showings().collect(),
-            stated: &self.stated,
-            today: Some(request.now),
-        };
-        let facts = statement.complete("", facts)?;
+        let facts = self.statement(Some(request.now)).complete("", facts)?;
         if !facts.venues().all(|venue| request.venues.includes(venue)) {
             return Err(Refusal::OtherVenue);
         }
@@ -37,6 +33,11 @@ impl Opening {
             return Ok(Decision::Already);
         }
         Ok(Decision::Accepted(HallFactsStated { at: request.now, facts }.into()))
+    }
+
+    fn statement(&self, today: Option<Timestamp>) -> Statement<'_> {
+        let showings = self.inventory.all_showings().collect();
+        Statement { halls: self.inventory.halls(), showings, stated: &self.stated, today }
     }
 
     pub(crate) fn inherit_names(now: Timestamp, names: &[ShownName]) -> Decision {

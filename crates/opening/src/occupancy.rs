@@ -8,12 +8,14 @@ mod claim;
 mod names;
 mod programme;
 mod seat_reports;
+mod unknown_ends;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use usher_events::event::Event;
-use usher_events::halls::{HallKey, is_overlap};
+use usher_events::halls::{HallKey, LONG_FILM_MS, is_overlap};
 use usher_events::ids::OpeningId;
+use usher_events::time::Timestamp;
 use usher_events::venues::showings_in;
 
 pub(crate) use self::calendar::HallCalendar;
@@ -21,6 +23,7 @@ pub use self::calendar::HallSummary;
 use self::claim::ClaimedPeriod;
 pub use self::claim::{HallClaim, HallConflict, HallFindings, HallUse};
 use self::programme::{Programme, Slot};
+use self::unknown_ends::possibly_running_since;
 use crate::{Opening, Refusal};
 
 /// The most conflicts that a refusal lists.
@@ -61,13 +64,18 @@ impl Opening {
             return None;
         }
 
+        let moves = self.moves(event);
         let mut periods = Vec::new();
         for (hall, change) in self.hall_changes(event) {
             let claimed = change.growing().map(|slot| ClaimedPeriod {
                 period: slot.period.clone(),
                 needs_seats: slot.is_shared() || change.former(slot).is_some_and(Slot::is_shared),
             });
-            let claimed = Vec::from_iter(claimed);
+            let around_moves = moves.get(&hall).into_iter().flatten().map(|(_, start)| ClaimedPeriod {
+                period: Timestamp(start.0 - LONG_FILM_MS)..Timestamp(start.0 + LONG_FILM_MS),
+                needs_seats: false,
+            });
+            let claimed = Vec::from_iter(claimed.chain(around_moves));
             periods.extend((!claimed.is_empty()).then_some((hall, claimed)));
         }
 
@@ -79,7 +87,7 @@ impl Opening {
 
     /// This opening's showings in the halls and periods of another's `claim`.
     pub fn hall_uses(&self, claim: &HallClaim) -> Vec<HallUse> {
-        let programme = Programme::new(self, None, claim.at());
+        let programme = Programme::new(self, None, possibly_running_since(claim.at()));
         let mut uses = Vec::new();
         for (hall, claimed) in self.hall_summary().halls_in(claim) {
             for slot in programme.slots(hall) {
@@ -93,14 +101,12 @@ impl Opening {
         uses
     }
 
-    /// Refuses `event` if it conflicts with what the other openings have `found` for its claim.
+    /// Refuses `event` if it conflicts with what the other openings have `found` for its claim, or if it moves a showing
+    /// too close to one of any opening while the earlier one has no end.
     pub fn check_other_openings(&self, event: &Event, found: &HallFindings) -> Result<(), Refusal> {
         self.check_shown_names(event, found)?;
-        if found.uses.is_empty() {
-            return Ok(());
-        }
 
-        let changes = self.hall_changes(event);
+        let changes = if found.uses.is_empty() { BTreeMap::new() } else { self.hall_changes(event) };
         let conflicts = found.uses.iter().flat_map(|(opening, other)| {
             changes.get(&other.key).into_iter().flat_map(move |change| {
                 let is_new = move |slot: &&Slot<'_>| {
@@ -110,7 +116,8 @@ impl Opening {
                 change.growing().filter(is_new).map(move |slot| conflict(slot, Some(opening), other.clone()))
             })
         });
-        refuse_conflicts(conflicts)
+        refuse_conflicts(conflicts)?;
+        refuse_conflicts(self.possible_conflicts(event, found).into_iter())
     }
 
     /// Refuses `event` if two of this opening's showings would newly be in one hall at one time.
@@ -156,7 +163,12 @@ impl Opening {
 }
 
 fn conflict(slot: &Slot<'_>, opening: Option<&OpeningId>, other: HallUse) -> HallConflict {
-    HallConflict { showing: slot.showing.showing.clone(), other_opening: opening.cloned(), other }
+    HallConflict {
+        showing: slot.showing.showing.clone(),
+        other_opening: opening.cloned(),
+        other,
+        is_end_unknown: false,
+    }
 }
 
 fn refuse_conflicts(conflicts: impl Iterator<Item = HallConflict>) -> Result<(), Refusal> {

@@ -9,6 +9,9 @@ use crate::time::Timestamp;
 /// The longest time for which a showing without an end occupies its hall.
 pub const ASSUMED_LENGTH_MS: i64 = 3_600_000;
 
+/// A showing without an end may really last this long. The console's `occupancy.js` has the same value.
+pub const LONG_FILM_MS: i64 = 3 * 3_600_000;
+
 /// The time for which a showing occupies its hall.
 pub type Period = Range<Timestamp>;
 

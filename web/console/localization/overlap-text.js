@@ -14,7 +14,7 @@ import { messages } from "./messages/problems.messages.js";
  * @property {string | null} [hall_name]
  * @property {string | null} [time_zone]
  *
- * @typedef {Place & {showing: string, hall: string, starts_at: string, ends_at: string, other?: {opening?: string, title: string}}} Overlap
+ * @typedef {Place & {showing: string, hall: string, starts_at: string, ends_at: string, end_unknown?: boolean, other?: {opening?: string, title: string}}} Overlap
  *   An entry of the problem `hall-in-use`. `showing` is the one that is refused, and the rest is about the other
  * @typedef {Place & {showing: string, plan: string}} KnownShowing
  */
@@ -49,7 +49,8 @@ export function overlapLines(overlaps) {
 }
 
 /** @param {Overlap[]} overlaps */
-export const overlapText = (overlaps) => messages.hallTaken(overlapLines(overlaps).join("; "));
+export const overlapText = (overlaps) =>
+  (overlaps[0]?.end_unknown ? messages.hallMayBeTaken : messages.hallTaken)(overlapLines(overlaps).join("; "));
 
 /** A `catch` handler that rethrows, after it has located the overlaps of a refusal. @param {KnownShowing[]} known */
 export const locatingOverlaps = (known) => (/** @type {{document?: {overlaps?: Overlap[]}}} */ error) => {

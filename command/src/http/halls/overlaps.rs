@@ -84,6 +84,9 @@ fn problem(
             "starts_at": other.starts_at.to_rfc3339(),
             "ends_at": other.ends_at.to_rfc3339(),
         });
+        if conflict.is_end_unknown {
+            described["end_unknown"] = json!(true);
+        }
         if let Some(opening) = visible_opening(conflict) {
             described["other"] = json!({"opening": opening, "showing": other.showing, "title": other.title});
         }
@@ -96,12 +99,12 @@ fn problem(
             || "another showing".to_owned(),
             |opening| format!("`{}` of `{opening}`", other.showing),
         );
-        problem = problem.with("showing", showing).detail(format!(
-            "`{showing}` overlaps {name}, which is in `{}` from {} to {}",
-            other.hall,
-            other.starts_at.to_rfc3339(),
-            other.ends_at.to_rfc3339(),
-        ));
+        let place = format!("{name}, which is in `{}` from {}", other.hall, other.starts_at.to_rfc3339());
+        problem = problem.with("showing", showing).detail(if first.is_end_unknown {
+            format!("`{showing}` may overlap {place}; give the earlier of the two an `ends_at`")
+        } else {
+            format!("`{showing}` overlaps {place} to {}", other.ends_at.to_rfc3339())
+        });
     }
     problem.with("overlaps", Vec::from_iter(conflicts.iter().map(describe)))
 }

@@ -1,6 +1,7 @@
 //! The writer's side of [reserve, ask, write](crate::writer::ReservedCommand).
 
 mod reservations;
+mod seat_statements;
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -76,7 +77,7 @@ impl<T> Partition<T> {
     /// Reserves `claim`, and returns the command to its caller. That changes nothing, so it waits for no record.
     pub(super) fn reserve_halls(&mut self, submitted: SubmittedCommand<T>, claim: HallClaim, now: Timestamp) {
         let SubmittedCommand { opening, request, reply_to, .. } = submitted;
-        let question = HallQuestion { opening, claim: Arc::new(claim) };
+        let question = HallQuestion { opening, claim: Arc::new(claim), stated_by: None };
         let reservation = self.reservations.add(self.tenure.epoch(), &question, now);
 
         let reserved =
@@ -90,7 +91,11 @@ impl<T> Partition<T> {
             let contested = Reply::Answered(Box::new(HallAnswer::Contested));
             return self.outputs.push(Output::Reply(submitted.reply_to, contested));
         }
-        let Some(found) = self.find_hall_uses(&question.opening, &question.claim, now) else {
+        let found = match &question.stated_by {
+            Some(staff) => self.state_seats(question, staff, now).then(HallFindings::default),
+            None => self.find_hall_uses(&question.opening, &question.claim, now),
+        };
+        let Some(found) = found else {
             return self.outputs.push(Output::Reply(submitted.reply_to, Reply::Unknown));
         };
 

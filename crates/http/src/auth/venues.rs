@@ -4,9 +4,11 @@
 //! nothing reliable about where its showings are. [`Caller::authorize`] knows no showings, and therefore refuses the
 //! key for any opening. A route that keeps to the venues opts in through [`authorize_at_venues`].
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
 use usher_events::ids::{InvalidId, OpeningId};
 use usher_events::venues::{VenueAccess, name_key, venue_key};
 
@@ -45,6 +47,31 @@ pub fn reaches_all<'a>(access: &VenueAccess, venues: impl IntoIterator<Item = Op
 impl KeyConfig {
     /// What the key reaches in `opening`. `None` if none of its entries matches the opening.
     pub(super) fn access_to(&self, opening: &OpeningId) -> Option<VenueAccess> {
+        self.reach().access_to(opening)
+    }
+
+    fn reach(&self) -> KeyReach<'_> {
+        KeyReach { prefixes: Cow::Borrowed(&self.prefixes), is_staff: !self.kind.rights().is_empty() }
+    }
+}
+
+/// The openings and venues that a key reaches. It has no secret, so it can be sent to another instance.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct KeyReach<'a> {
+    prefixes: Cow<'a, [String]>,
+    is_staff: bool,
+}
+
+impl KeyReach<'static> {
+    /// The reach of the caller's staff key.
+    pub fn of_staff(caller: &Caller) -> Result<Self, Problem> {
+        Ok(Self { prefixes: Cow::Owned(caller.staff()?.config.prefixes.clone()), is_staff: true })
+    }
+}
+
+impl KeyReach<'_> {
+    /// What the key reaches in `opening`. `None` if none of its entries matches the opening.
+    pub fn access_to(&self, opening: &OpeningId) -> Option<VenueAccess> {
         let matches = |prefix: &str| opening.as_str().starts_with(prefix);
         // No opening's id contains the separator, so an entry with a venue never matches as a whole.
         let has_plain_prefix = self.prefixes.is_empty() || self.prefixes.iter().any(|entry| matches(entry));
@@ -64,12 +91,11 @@ impl KeyConfig {
 
     /// The prefix and the venue's key of each entry that names a venue. Settings may have invalid ones, which are ignored.
     fn venue_entries(&self) -> impl Iterator<Item = (&str, String)> {
-        let is_staff = !self.kind.rights().is_empty();
         let entries = self.prefixes.iter().filter_map(|entry| entry.split_once(SEPARATOR));
 
         entries
             .map(|(prefix, venue)| (prefix, name_key(venue)))
-            .filter(move |(_, venue)| is_staff && !venue.is_empty())
+            .filter(|(_, venue)| self.is_staff && !venue.is_empty())
     }
 }
 

@@ -193,6 +193,8 @@ struct RefusedOverlap {
     /// When the other showing ends, or is assumed to.
     #[schema(format = DateTime)]
     ends_at: String,
+    /// True if the two only may overlap, because the earlier one has no `ends_at`.
+    end_unknown: Option<bool>,
     /// The other showing, if the key may see it.
     #[schema(inline)]
     other: Option<OverlappingShowing>,

@@ -11,7 +11,7 @@ use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::{ApplyError, Refusal};
 
 /// A seat that is out of service, as the plan in which it was stated describes it.
-#[derive(Debug, Clone, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct UnusableSeat {
     pub(crate) seat: SeatId,
     pub(crate) label: String,

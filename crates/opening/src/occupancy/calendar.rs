@@ -10,6 +10,7 @@ use usher_events::venues::showings_in;
 
 use super::claim::{ClaimedPeriod, HallClaim};
 use super::seat_reports::SeatReports;
+use super::unknown_ends::possibly_running_since;
 use crate::indexes::ShowingIndex;
 use crate::inventory::{Inventory, UnusableSeat};
 
@@ -50,10 +51,19 @@ impl HallSummary {
         self.used_until.iter().any(|(hall, until)| *until > now && is_in(hall, place))
     }
 
-    /// Returns a copy without the halls whose showings have ended at `now`.
+    /// A time by which the opening's showings in `hall` have ended. `None` if it has none there.
+    pub(crate) fn used_until(&self, hall: &HallKey) -> Option<Timestamp> {
+        self.used_until.get(hall).copied()
+    }
+
+    pub(crate) fn has_unusable_seats(&self, hall: &HallKey) -> bool {
+        self.seats.has_unusable(hall)
+    }
+
+    /// Returns a copy without the halls in which no showing can be running after `now`.
     pub fn since(&self, now: Timestamp) -> Self {
         let mut summary = self.clone();
-        summary.used_until.retain(|_, until| *until > now);
+        summary.used_until.retain(|_, until| *until > possibly_running_since(now));
         summary
     }
 
@@ -61,7 +71,7 @@ impl HallSummary {
         &'a self,
         claim: &'a HallClaim,
     ) -> impl Iterator<Item = (&'a HallKey, &'a [ClaimedPeriod])> {
-        self.used_until.iter().filter(|(_, until)| **until > claim.at()).filter_map(|(hall, until)| {
+        self.used_until.iter().filter_map(|(hall, until)| {
             let claimed = claim.periods_in(hall);
             claimed.iter().any(|it| it.period.start < *until).then_some((hall, claimed))
         })

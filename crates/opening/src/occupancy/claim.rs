@@ -9,9 +9,11 @@ use usher_events::time::Timestamp;
 
 use super::calendar::{HallSummary, is_in};
 use super::seat_reports::SeatReports;
+use crate::hall_facts::SeatNews;
 
-/// The hall time that an event would newly take, and the names that it would give.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// The hall time that an event would newly take, and the names that it would give. Or the seats that staff have
+/// found broken or repaired.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HallClaim {
     at: Timestamp,
     #[serde(with = "crate::as_pairs")]
@@ -19,6 +21,7 @@ pub struct HallClaim {
     /// The halls in which the opening has no showing yet.
     new_halls: BTreeSet<HallKey>,
     names: BTreeSet<PlaceKey>,
+    seats: SeatNews,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,10 +43,19 @@ impl HallClaim {
             periods: BTreeMap::from_iter(periods),
             new_halls,
             names,
+            seats: SeatNews::default(),
         })
     }
 
-    /// When the event was decided. No claimed period starts earlier.
+    pub(crate) fn about_seats(seats: SeatNews) -> Self {
+        Self { seats, ..Self::default() }
+    }
+
+    pub(crate) fn seats(&self) -> &SeatNews {
+        &self.seats
+    }
+
+    /// When the event was decided.
     pub fn at(&self) -> Timestamp {
         self.at
     }
@@ -73,6 +85,11 @@ impl HallClaim {
         self.periods.iter().any(shares_time) || self.names_a_place_of(other) || other.names_a_place_of(self)
     }
 
+    /// Whether the opening would inherit the state of seats that `other` reports.
+    pub fn inherits_seats_of(&self, other: &Self) -> bool {
+        other.seats.halls().any(|hall| self.new_halls.contains(hall))
+    }
+
     fn names_a_place_of(&self, other: &Self) -> bool {
         let is_used = |name| other.names.contains(name) || other.periods.keys().any(|hall| is_in(hall, name));
         self.names.iter().any(is_used)
@@ -95,6 +112,7 @@ pub struct HallUse {
     pub starts_at: Timestamp,
     /// The showing's end, or the one that is assumed.
     pub ends_at: Timestamp,
+    pub(super) has_end: bool,
     pub(super) key: HallKey,
     pub(super) is_shared: bool,
     /// The occupied seats. They are listed only if a conflict depends on them.
@@ -140,4 +158,6 @@ pub struct HallConflict {
     pub other_opening: Option<OpeningId>,
     /// The other showing.
     pub other: HallUse,
+    /// Whether the two only may overlap, because the earlier one has no end.
+    pub is_end_unknown: bool,
 }

@@ -148,6 +148,7 @@ impl Slot<'_> {
             hall: self.layout.hall_name(self.showing).to_owned(),
             starts_at: self.showing.starts_at,
             ends_at: self.period.end,
+            has_end: self.showing.ends_at.is_some(),
             key: hall.clone(),
             is_shared: self.is_shared(),
             seats: if with_seats { self.seats().clone() } else { BTreeSet::new() },

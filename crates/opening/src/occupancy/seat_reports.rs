@@ -38,6 +38,10 @@ impl SeatReports {
         }
     }
 
+    pub(super) fn has_unusable(&self, hall: &HallKey) -> bool {
+        self.0.iter().any(|((own, ..), report)| report.is_out_of_service && own == hall)
+    }
+
     /// Takes the later reports that `other` has about the halls for which `is_wanted` holds.
     pub(super) fn merge(&mut self, other: &Self, is_wanted: impl Fn(&HallKey) -> bool) {
         for (key, report) in other.0.iter().filter(|((hall, ..), _)| is_wanted(hall)) {

@@ -195,3 +195,23 @@ fn a_new_showing_without_prices_gets_the_standard_of_its_day() {
     assert_eq!(prices_of(gala), prices(50_000));
     assert_eq!(prices_of(in_plan("annex", film("annex", 48))), json!({}));
 }
+
+#[test]
+fn a_closed_opening_that_is_over_hears_of_a_repair_but_not_of_a_broken_seat() {
+    let mut last_week = published(week([film("over", 0)]));
+    last_week.staff(state(broken("A1")));
+    last_week.staff(Command::Close);
+    let mut this_week = published(week([film("next", 48)]));
+    this_week.staff(state(broken("A1")));
+
+    let mut passed_on = |command| {
+        let facts = this_week.staff(command).hall_facts().unwrap().clone();
+        let claim = this_week.opening.seat_claim(&facts).unwrap().unwrap();
+        json!(last_week.opening.facts_from(&claim, &VenueAccess::All, at(2 * 86_400)))
+    };
+    assert_eq!(passed_on(state(broken("A2"))), json!({}));
+    assert_eq!(
+        passed_on(repaired("A1")),
+        json!({"in_service": [{"plan": "hall", "venue": "Gangnam", "seats": ["A1"]}]})
+    );
+}

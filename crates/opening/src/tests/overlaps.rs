@@ -206,3 +206,46 @@ fn a_sale_that_has_ended_gives_out_no_further_seat_and_cannot_resume() {
     sale.when(moved).then_refused(over);
     sale.when(end_sale(EVENING_SHOWING, false)).then_invalid("sale_ended");
 }
+
+fn without_end(name: &str, hour: i64) -> Showing {
+    Showing { ends_at: None, ..film(name, hour) }
+}
+
+#[test]
+fn a_move_that_may_overlap_needs_the_earlier_showings_end() {
+    let sale = published(week([without_end("ours", 0), film("next", 6), film("late", 20)]));
+    let other = published(week([without_end("theirs", 12)]));
+    let moved = |showing, patch| sale.beside(&other, change(showing, patch));
+
+    assert_eq!(pairs(moved("ours", to_hour(4))), ["ours next"]);
+    assert_eq!(pairs(moved("next", to_hour(2))), ["next ours"]);
+    assert_eq!(pairs(moved("ours", to_hour(10))), ["ours theirs"]);
+    assert_eq!(pairs(moved("late", to_hour(14))), ["late theirs"]);
+
+    assert_eq!(moved("ours", ShowingPatch { ends_at: Some(film("any", 4).ends_at), ..to_hour(4) }), Ok(()));
+    assert_eq!(moved("ours", to_hour(3)), Ok(()));
+    assert_eq!(moved("ours", to_hour(8)), Ok(()));
+    assert_eq!(moved("late", to_hour(10)), Ok(()));
+}
+
+#[test]
+fn no_showing_moves_into_a_hall_whose_film_may_still_be_running() {
+    let other = published(week([without_end("theirs", 0)]));
+    let sale = published(week([in_plan("annex", film("ours", 2))])).at(at(86_400 + 5_400));
+    let other_hall = ShowingPatch { plan: Some(plan_name("hall")), ..ShowingPatch::default() };
+
+    assert_eq!(pairs(sale.beside(&other, change("ours", other_hall))), ["ours theirs"]);
+}
+
+#[test]
+fn showings_without_an_end_may_move_apart_and_time_slots_may_move_closer() {
+    let sale = published(week([without_end("first", 0), without_end("second", 2), without_end("slot", 3)]));
+    let moved = |showing, minute: i64| {
+        let patch = ShowingPatch { starts_at: Some(at(86_400 + minute * 60)), ..ShowingPatch::default() };
+        sale.beside(&unpublished(), change(showing, patch))
+    };
+
+    assert_eq!(moved("first", -15), Ok(()));
+    assert_eq!(moved("slot", 150), Ok(()));
+    assert_eq!(pairs(moved("first", 15)), ["first second"]);
+}

@@ -3,16 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use usher_events::halls::{Period, is_overlap, occupied_periods};
+use usher_events::halls::{LONG_FILM_MS, Period, is_overlap, occupied_periods};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 
 use super::halls::{Room, venue_key};
 use super::other_openings::{Occupancy, OtherShowing};
 use super::{Programme, ScheduledShowing};
-
-/// Few films are longer. The console's `occupancy.js` has the same value.
-const LONG_FILM_MS: i64 = 3 * 3_600_000;
 
 /// How a change concerns a showing. Of two showings, the later in this order gets the overlap.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -196,6 +196,9 @@ export const en = {
   },
   /** @param {string} showings */
   hallTaken: (showings) => `The hall is in use: ${showings}. Choose another time or hall, or move the other showing.`,
+  /** @param {string} showings */
+  hallMayBeTaken: (showings) =>
+    `This may overlap another showing: ${showings}. The earlier of the two has no end time. Enter it under Reschedule.`,
   /** @param {string} count */
   moreOverlaps: (count) => `and ${count} more`,
   /** @param {string} name */

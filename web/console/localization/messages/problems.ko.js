@@ -183,6 +183,8 @@ export const ko = {
   },
   hallTaken: (showings) =>
     `상영관을 이미 사용 중입니다: ${showings}. 다른 시각이나 상영관을 고르거나 그 회차를 옮기세요.`,
+  hallMayBeTaken: (showings) =>
+    `다른 회차와 겹칠 수 있습니다: ${showings}. 앞 회차에 종료 시각이 없습니다. 종료 시각을 먼저 입력하세요.`,
   moreOverlaps: (count) => `외 ${count}개`,
   placeNameTaken: (name) =>
     `“${name}” 이름을 쓰는 다른 극장이나 상영관이 있습니다. 다른 이름을 고르거나 그쪽 이름을 먼저 바꾸세요.`,

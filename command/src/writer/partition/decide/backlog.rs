@@ -56,7 +56,7 @@ impl<T> Backlog<T> {
         self.hash_jobs.contains_key(opening)
     }
 
-    pub(super) fn is_closing_lobby(&self, opening: &OpeningId) -> bool {
+    pub(crate) fn is_closing_lobby(&self, opening: &OpeningId) -> bool {
         self.hash_jobs.get(opening).is_some_and(|job| job.closes_lobby)
     }
 

@@ -38,7 +38,7 @@ impl Reservations {
         self.made += 1;
 
         let id = ReservationId { epoch, number: self.made };
-        let HallQuestion { opening, claim } = question.clone();
+        let HallQuestion { opening, claim, .. } = question.clone();
         self.standing.push(Reservation { id, opening, claim, lapses_at: now.plus_s(LAPSE_AFTER_S) });
         id
     }
@@ -60,6 +60,11 @@ impl Reservations {
         }
         self.standing.retain(|reservation| !competes(reservation));
         true
+    }
+
+    /// Ends the reservations of commands that may have been told an earlier state of the seats that `claim` reports.
+    pub(super) fn end_outdated(&mut self, claim: &HallClaim) {
+        self.standing.retain(|reservation| !reservation.claim.inherits_seats_of(claim));
     }
 
     pub(crate) fn clear(&mut self) {
