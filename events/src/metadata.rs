@@ -6,6 +6,8 @@
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer, Serialize};
 
+use crate::time::{Timestamp, WrittenTime, rfc3339};
+
 /// The optional member `metadata` of a record's value. The log cannot prove that a statement is true.
 ///
 /// Every member is an optional string, and `None` means "not stated". Members and values that this release does not
@@ -21,6 +23,13 @@ pub struct Metadata {
     /// (`BookingExchanged`, `BookingConfirmed`) or paid a refund (`RefundPaid`).
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "if_known")]
     pub method: Option<PaymentMethod>,
+    /// When an offline door took a payment that it uploaded later (`BookingPaid`).
+    #[serde(
+        skip_serializing_if = "Option::is_none",
+        serialize_with = "rfc3339::option::serialize",
+        deserialize_with = "if_time"
+    )]
+    pub taken_at: Option<Timestamp>,
 }
 
 /// How money changed hands at the venue.
@@ -40,6 +49,11 @@ impl Metadata {
     /// Whether nothing is stated.
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
+    }
+
+    /// When the money of an event that was recorded at `recorded_at` changed hands.
+    pub fn money_moved_at(&self, recorded_at: Timestamp) -> Timestamp {
+        self.taken_at.unwrap_or(recorded_at)
     }
 
     /// The stated members, as pairs of name and value.
@@ -62,6 +76,10 @@ fn if_known<'de, D: Deserializer<'de>, T: DeserializeOwned>(deserializer: D) -> 
     serde_json::Value::deserialize(deserializer).map(|value| serde_json::from_value(value).ok())
 }
 
+fn if_time<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Timestamp>, D::Error> {
+    Ok(if_known::<_, WrittenTime>(deserializer)?.map(|written| written.at))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -71,7 +89,7 @@ mod tests {
         let read = |json| serde_json::from_str::<Metadata>(json).unwrap();
 
         assert_eq!(read(r#"{"colour":"red","venue":"Jeju"}"#).venue.as_deref(), Some("Jeju"));
-        assert!(read(r#"{"venue":{"id":7},"method":"barter"}"#).is_empty());
+        assert!(read(r#"{"venue":{"id":7},"method":"barter","taken_at":"at dusk"}"#).is_empty());
     }
 
     #[test]

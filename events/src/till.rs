@@ -1,7 +1,7 @@
 //! The till: the money taken and paid out on each business day.
 //!
 //! A movement of money is added once, with the facts at the time of its event. No later event revisits it, so a day that
-//! is over never changes.
+//! is over changes only when an offline door uploads a payment that it took on that day.
 
 mod by_method;
 
@@ -12,7 +12,7 @@ use crate::calendar::{BusinessDay, business_day_at};
 use crate::event::Difference;
 use crate::ids::{RefundId, SeatId, ShowingId};
 use crate::ledger::{Cause, Entry};
-use crate::metadata::PaymentMethod;
+use crate::metadata::{Metadata, PaymentMethod};
 use crate::plan::{Money, Showing};
 use crate::prices::Fares;
 use crate::takings::PaymentPlace;
@@ -78,13 +78,13 @@ pub struct TillLine {
 }
 
 impl TillLine {
-    /// Returns the money that `entry` moves at the time `at`, if any. `by_visitor` says whether a visitor caused it,
-    /// and `method` is from its event's metadata.
+    /// Returns the money that `entry` moves, if any. `at` and `metadata` are its event's, and `by_visitor` says
+    /// whether a visitor caused it.
     pub fn of(
         entry: &Entry<'_>,
         at: Timestamp,
         by_visitor: bool,
-        method: Option<PaymentMethod>,
+        metadata: &Metadata,
         facts: &impl SaleFacts,
     ) -> Option<Self> {
         let payment = moved_payment(entry, by_visitor, facts)?;
@@ -95,7 +95,7 @@ impl TillLine {
         let venue = facts.venue(&payment.showing)?;
 
         let line = Self {
-            day: business_day_at(at, venue.time_zone.as_deref()),
+            day: business_day_at(metadata.money_moved_at(at), venue.time_zone.as_deref()),
             venue: venue.name,
             payment_place: payment.place,
             taken: money_if(!is_paid_out),
@@ -104,7 +104,7 @@ impl TillLine {
         };
         let amounts = [line.taken.amount, line.paid_out.amount];
         let stated = [PaymentMethod::Cash, PaymentMethod::Card, PaymentMethod::Other]
-            .map(|part| if method == Some(part) { amounts } else { [0, 0] });
+            .map(|part| if metadata.method == Some(part) { amounts } else { [0, 0] });
 
         Some(line.split(stated))
     }

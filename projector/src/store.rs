@@ -113,7 +113,7 @@ impl PositionedEvent {
     }
 
     /// Returns what the event's sender stated. It is decoded on each call, so that other views do not pay for it.
-    pub(crate) fn metadata(&self) -> Metadata {
+    pub fn metadata(&self) -> Metadata {
         self.value.metadata()
     }
 

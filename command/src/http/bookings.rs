@@ -117,7 +117,11 @@ struct VenuePaymentBody {
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/bookings/{booking}/payment", tag = "seats",
     security(("operator" = [])),
-    params(("opening" = String, Path), ("booking" = uuid::Uuid, Path), ("Idempotency-Key" = uuid::Uuid, Header), MethodParam),
+    params(
+        ("opening" = String, Path), ("booking" = uuid::Uuid, Path), ("Idempotency-Key" = uuid::Uuid, Header), MethodParam,
+        ("taken_at" = Option<String>, Query, description = "When an offline door took the money, in RFC 3339. The payment \
+            counts on that day. Anything but a time between the booking and now counts as not stated")
+    ),
     request_body = VenuePaymentBody,
     responses(
         (status = 201, description = "Recorded", body = BookingResponse),

@@ -28,5 +28,12 @@ pub(super) fn to_record(request: &Request, opening: &Opening, event: &Event) -> 
         recorded.method = stated.method;
     }
 
+    // A time outside these bounds comes from a wrong clock, so the time of the upload is the better guess.
+    if let Event::BookingPaid(paid) = event
+        && let Some(booked_at) = opening.booking_time(paid.booking)
+    {
+        recorded.taken_at = stated.taken_at.filter(|at| (booked_at..paid.at).contains(at));
+    }
+
     recorded
 }

@@ -21,6 +21,7 @@ use usher_http::receipt::ReceiptKeys;
 use usher_http::server::{ApiGate, with_middleware};
 use usher_log::Log;
 use usher_log::embedded::EmbeddedLog;
+use usher_log::record::Record;
 use usher_testing::Wait;
 
 use crate::http::openapi::assert_matches_spec;
@@ -169,17 +170,24 @@ impl Instance {
     /// Counts the events of all openings. Writer heartbeats are excluded, because an idle writer appends one
     /// before it refuses a command.
     pub(crate) async fn event_count(&self) -> u64 {
-        let mut events = 0;
+        self.records().await.len() as u64
+    }
+
+    /// Returns the records of all openings.
+    pub(crate) async fn records(&self) -> Vec<Record> {
+        let mut all = Vec::new();
         for partition in 0..PARTITION_COUNT {
             let (end, mut read) = (self.log.end(partition).await.unwrap(), 0);
             let mut reader = self.log.read(partition, 0);
             while read < end {
                 let records = reader.next().await.unwrap();
                 read += records.len() as u64;
-                events += records.iter().filter(|stored| stored.record.key.is_some()).count() as u64;
+                all.extend(
+                    records.iter().map(|stored| stored.record.clone()).filter(|record| record.key.is_some()),
+                );
             }
         }
-        events
+        all
     }
 
     /// Sends a request and asserts that it fails and appends no event.

@@ -2,9 +2,11 @@
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
+use std::time::Duration;
 
 use serde_json::{Value, json};
 use usher_events::formats;
+use usher_events::time::Timestamp;
 
 use crate::http::fixtures::{CONCERT_PATH, hold, opening};
 use crate::http::instance::Instance;
@@ -102,4 +104,25 @@ async fn a_venue_payment_is_refused_until_all_instances_can_read_its_event_forma
         .expect_problem(503, "older-instances");
     format.store(formats::NEWEST, Ordering::Relaxed);
     instance.send(&pay(OPERATOR_KEY, 50, 24_000)).await.expect_status(201);
+}
+
+#[tokio::test]
+async fn an_uploaded_payment_keeps_its_time_only_if_that_is_between_the_booking_and_the_upload() {
+    for (ms_after_booking, is_kept) in [(0, true), (-1, false), (3_600_000, false)] {
+        let instance = Instance::new().await;
+        book_unpaid(&instance).await;
+        let events = instance.records().await.into_iter().map(|record| record.event().unwrap());
+        let booked_at =
+            events.filter(|event| event.kind() == "BookingConfirmed").map(|event| event.at()).max().unwrap();
+        let taken_at = Timestamp(booked_at.0 + ms_after_booking);
+        // The upload must be in a later millisecond than the payment.
+        tokio::time::sleep(Duration::from_millis(5)).await;
+
+        let upload = put(format!("{}/payment?taken_at={taken_at}", booking_path()));
+        let upload = upload.bearer(OPERATOR_KEY).idempotency_key(50).json(&json!({"amount": won(24_000)}));
+        instance.send(&upload).await.expect_status(201);
+
+        let recorded = instance.records().await.iter().find_map(|record| record.metadata().taken_at);
+        assert_eq!(recorded, is_kept.then_some(taken_at), "{ms_after_booking} ms");
+    }
 }

@@ -78,6 +78,7 @@ struct Booking {
     moved: BTreeMap<SeatId, SeatId>,
     payment_reference: PaymentReference,
     reference: Option<String>,
+    confirmed_at: Timestamp,
     late: bool,
     check_ins: Vec<CheckIn>,
     /// The fares of the seats that are still booked.
@@ -228,6 +229,7 @@ impl Bookings {
             moved: BTreeMap::new(),
             payment_reference: event.payment_reference.clone(),
             reference: event.reference.clone(),
+            confirmed_at: event.at,
             late: event.late,
             check_ins: Vec::new(),
             fares: event.fares.clone(),

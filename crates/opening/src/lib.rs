@@ -80,7 +80,7 @@ use venue_waits::{Calls, Offers, VenueQueues};
 
 /// Snapshot version. Increment it when `fold` or the serialised layout changes. Snapshots of other versions are
 /// ignored.
-pub const VERSION: u32 = 14;
+pub const VERSION: u32 = 15;
 
 /// The maximum number of items, such as tickets or seats, that one event lists.
 pub const MAX_MEMBERS: usize = 4_096;

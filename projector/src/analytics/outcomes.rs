@@ -189,7 +189,10 @@ impl<'a> OutcomeRows<'a> {
             Cause::Booked { .. } if located.by_visitor => {
                 self.unpaid_bookings.push(UnpaidBookingRow { opening, booking });
             }
-            Cause::Paid(_) => self.paid_bookings.push(VenuePaymentRow { opening, booking, at }),
+            Cause::Paid(_) => {
+                let at = located.metadata().money_moved_at(at);
+                self.paid_bookings.push(VenuePaymentRow { opening, booking, at });
+            }
             Cause::Cancelled => self.refunds.extend(refund(None)),
             Cause::Unbooked(reason) => self.refunds.extend(refund(Some(reason))),
             Cause::Refunded => {

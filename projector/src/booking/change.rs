@@ -232,7 +232,8 @@ impl Change {
             ],
             Cause::Unbooked(reason) => vec![settlement(entry, Some(reason))?],
             Cause::Paid(_) => {
-                vec![booking(BookingEdit::Paid(located.event.at(), located.metadata().method))?]
+                let stated = located.metadata();
+                vec![booking(BookingEdit::Paid(stated.money_moved_at(located.event.at()), stated.method))?]
             }
             Cause::Cancelled => match entry.exchange {
                 Some(new) => vec![reseated()?, booking(BookingEdit::ExchangedFor(Box::new(new.clone())))?],

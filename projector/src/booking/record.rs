@@ -37,7 +37,7 @@ pub struct BookingView {
     /// Whether the visitor confirmed the booking and no payment has been recorded. The view has no prices, so this
     /// is also true for free seats; see [`Self::amount_due`].
     pub unpaid: bool,
-    /// When staff recorded the payment at the venue.
+    /// When staff took the payment at the venue.
     pub paid_at: Option<Timestamp>,
     /// How staff took the payment, or settled the difference of the exchange that made the booking.
     pub method: Option<PaymentMethod>,

@@ -14,7 +14,7 @@ use sqlx::PgConnection;
 use usher_events::event::Event;
 use usher_events::ids::{OpeningId, PlanName};
 use usher_events::ledger::Entry;
-use usher_events::metadata::PaymentMethod;
+use usher_events::metadata::Metadata;
 use usher_events::plan::Plan;
 use usher_events::till::{Till, TillLine};
 use usher_outbound::database::Database;
@@ -23,7 +23,7 @@ use self::facts::{FactStore, FactTable};
 use self::rows::{LineRow, add_to_sums};
 use crate::checkpoints::Checkpoints;
 use crate::json_rows::insert_rows;
-use crate::store::Batch;
+use crate::store::{Batch, PositionedEvent};
 use crate::tables::{
     BUSY_REPORTING_BATCH_INTERVAL, FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables,
     clear_before_replay,
@@ -84,28 +84,28 @@ async fn movements<'a>(
     batch: &'a Batch,
     table: FactTable,
 ) -> Result<Vec<Movement<'a>>, TableWriteError> {
-    let methods = Vec::from_iter(batch.events.iter().map(|located| located.metadata().method));
+    let metadata = Vec::from_iter(batch.events.iter().map(PositionedEvent::metadata));
 
     // One fact leads to the next, as from a showing to its plan's prices. So fold the batch, load all the facts that
     // were missing in one query, and start again. That takes at most three queries.
     let mut facts = FactStore::new(table);
-    let mut movements = fold(batch, &methods, &facts);
+    let mut movements = fold(batch, &metadata, &facts);
     while facts.load_missing(connection).await? {
-        movements = fold(batch, &methods, &facts);
+        movements = fold(batch, &metadata, &facts);
     }
 
     facts.save(connection, batch.partition.cast_signed()).await?;
     Ok(movements)
 }
 
-fn fold<'a>(batch: &'a Batch, methods: &[Option<PaymentMethod>], store: &FactStore) -> Vec<Movement<'a>> {
+fn fold<'a>(batch: &'a Batch, metadata: &[Metadata], store: &FactStore) -> Vec<Movement<'a>> {
     let mut movements = Vec::new();
-    for (located, method) in batch.events.iter().zip(methods) {
+    for (located, stated) in batch.events.iter().zip(metadata) {
         let facts = store.of(&located.opening);
         facts.record_setup(&located.event);
         for entry in located.ledger() {
             facts.record_entry(&entry, located.by_visitor);
-            let line = TillLine::of(&entry, located.event.at(), located.by_visitor, *method, &facts);
+            let line = TillLine::of(&entry, located.event.at(), located.by_visitor, stated, &facts);
             movements.extend(line.map(|line| (&located.opening, entry, line)));
         }
     }

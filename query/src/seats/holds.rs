@@ -136,7 +136,7 @@ struct BookingDocument {
     /// The amount to pay at the venue. Omitted if nothing is due.
     #[serde(skip_serializing_if = "Option::is_none")]
     due: Option<Money>,
-    /// When staff recorded the payment at the venue. Omitted if they have not.
+    /// When staff took the payment at the venue. Omitted if they have not.
     #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = DateTime, example = "2026-03-02T09:40:00Z")]
     paid_at: Option<Timestamp>,

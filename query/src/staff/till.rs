@@ -129,7 +129,7 @@ struct TillDocument {
 /// Get the money taken and paid out on each business day.
 ///
 /// It covers every opening and venue that the key may read, including closed openings, but no rehearsal. A day that is
-/// over never changes. An opening's report has its own share.
+/// over changes only when an offline door uploads its payments. An opening's report has its own share.
 #[utoipa::path(
     get, path = "/v1/till", operation_id = "till", tag = "seats",
     security(("operator" = [])),

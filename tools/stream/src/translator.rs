@@ -150,7 +150,7 @@ impl Translator {
     fn public_events(
         &mut self,
         partition: Partition,
-        PositionedEvent { offset, opening, event, by_visitor, .. }: &PositionedEvent,
+        positioned @ PositionedEvent { offset, opening, event, .. }: &PositionedEvent,
     ) -> Result<Vec<PublicEvent>, TranslationError> {
         // These records have no public events and are frequent after closing, so do not reload an evicted opening for
         // them.
@@ -169,7 +169,7 @@ impl Translator {
 
         // Put the sales events first, so that they get the same ids as their webhooks. An id contains the event's
         // index within its record.
-        let mut facts = state.sales.apply(event, *by_visitor).map_err(invalid)?;
+        let mut facts = state.sales.apply(positioned).map_err(invalid)?;
         payloads::add_queue_and_opening_facts(opening, event, &state.sales, &mut facts);
 
         let count = facts.len();

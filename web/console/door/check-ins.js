@@ -194,9 +194,10 @@ export class CheckInRegister {
     return response;
   }
 
-  /** @param {DoorPayment} payment */
-  async #sendPayment({ id, booking, amount, method }) {
-    const url = `/v1/openings/${this.client.opening}/bookings/${booking}/payment${queryString({ method })}`;
+  /** @param {DoorPayment} payment @param {string} [takenAt] Only for an upload: otherwise the server's clock is better */
+  async #sendPayment({ id, booking, amount, method }, takenAt) {
+    const query = queryString({ method, taken_at: takenAt });
+    const url = `/v1/openings/${this.client.opening}/bookings/${booking}/payment${query}`;
     const response = await this.#connection.send("PUT", url, { amount }, id);
     this.#lastCommandPosition = response.as_of;
     const stored = this.list.all.find((guest) => guest.id === booking);
@@ -394,7 +395,7 @@ export class CheckInRegister {
    * @param {DoorPayment} payment */
   async uploadPayment(payment) {
     try {
-      await this.#sendPayment(payment);
+      await this.#sendPayment(payment, payment.at);
       this.payments.forget(payment);
     } catch (error) {
       if (isUpgrading(error)) return;

@@ -32,15 +32,8 @@ const refusalText = (type) => (type === "payment-due" ? messages.amountChanged :
 
 /** The check-in result's note about a payment that was just recorded or refused, stays after an undo, or is still due.
  * @param {Verdict} verdict @param {boolean} isOffline */
-export function paymentNote({ outcome, guest, paid, unrecorded, refusal = "", register }, isOffline) {
-  if (paid) {
-    const awaitsUpload = register?.payments.unsent.some(({ booking }) => booking === guest?.id);
-    const sentences = [
-      outcome !== "paid" && messages.paymentTaken(money(paid)),
-      awaitsUpload && messages.countsOnUploadDay,
-    ];
-    return sentences.filter(Boolean).join(" ");
-  }
+export function paymentNote({ outcome, guest, paid, unrecorded, refusal = "" }, isOffline) {
+  if (paid) return outcome === "paid" ? "" : messages.paymentTaken(money(paid));
   if (unrecorded)
     return outcome !== "already-paid" && `${messages.paymentNotRecorded(money(unrecorded))} ${refusalText(refusal)}`;
   if (outcome === "undone" && guest) return paymentStaysNote(guest);

@@ -56,7 +56,7 @@ export function networkStatusText(shell, { connection, records, areListsStale },
   } else if (areListsStale) sentences.push(messages.listStale);
   else if (saved > 0)
     sentences.push(stored.length > 1 ? messages.listsSaved(saved, stored.length) : messages.listSaved);
-  if (payments > 0) sentences.push(messages.paymentsToSync(payments), messages.countsOnUploadDay);
+  if (payments > 0) sentences.push(messages.paymentsToSync(payments));
   return sentences.join(" ");
 }
 

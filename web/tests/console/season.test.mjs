@@ -169,7 +169,7 @@ test("two overlapping weeks share prices, a broken seat, a door and a till, and 
   await door.route("**/v1/**", (route) => route.abort());
   assert.equal(await scanAtDoor(door, inWeek2.reference), "unpaid");
   await door.click("[name=pay]");
-  await waitForText(door, ".result", /^Admit 1Hall 2 19:20.*₩15,000 paid.*on the day they are uploaded/);
+  await waitForText(door, ".result", /^Admit 1Hall 2 19:20.*₩15,000 paid/);
   await door.setViewportSize(DESKTOP.viewport);
   await assertAccessible(door, "entrance-offline-desktop");
   await door.unroute("**/v1/**");

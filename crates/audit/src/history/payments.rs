@@ -1,14 +1,14 @@
 //! How and when bookings were paid for, and the till.
 
 use usher_events::ids::{ActorHeader, RefundId, SeatId, ShowingId};
-use usher_events::ledger::Entry;
+use usher_events::ledger::{Cause, Entry};
 use usher_events::plan::Money;
 use usher_events::prices::Fares;
 use usher_events::takings::{BookingPayment, PaymentPlace};
 use usher_events::till::{SaleFacts, ShowingPayment, TillLine, Venue};
 use usher_events::time::Timestamp;
 
-use super::{Booking, BookingFollowUp, History, Sales};
+use super::{Booking, History, Sales};
 use crate::validation::ValidRecord;
 
 impl Sales {
@@ -16,20 +16,13 @@ impl Sales {
         BookingPayment {
             is_house: self.hold_by_index(booking.hold).is_house(),
             by_visitor: ActorHeader::parse(&booking.actor).kind == "visitor",
-            is_recorded: self.payment_recorded_at(booking).is_some(),
+            is_recorded: self.venue_payments.contains_key(&booking.id),
         }
     }
 
     /// Returns when a paid booking's money was taken.
     pub(crate) fn paid_at(&self, booking: &Booking) -> Timestamp {
-        self.payment_recorded_at(booking).unwrap_or(booking.when.at)
-    }
-
-    fn payment_recorded_at(&self, booking: &Booking) -> Option<Timestamp> {
-        let mut follow_ups = self.later.get(&booking.id)?.iter();
-        follow_ups
-            .find(|(.., follow_up)| matches!(follow_up, BookingFollowUp::Paid(_)))
-            .map(|(when, ..)| when.at)
+        self.venue_payments.get(&booking.id).copied().unwrap_or(booking.when.at)
     }
 }
 
@@ -37,9 +30,12 @@ impl History {
     /// Adds the money that `entry` moves. The entry must have been applied to the sales.
     pub(super) fn add_to_till(&mut self, valid_record: &ValidRecord<'_>, entry: &Entry<'_>) {
         let by_visitor = entry.actor.is_some_and(|actor| actor.kind == "visitor");
-        let method = valid_record.stored.record.metadata().method;
+        let stated = valid_record.stored.record.metadata();
+        if let (Cause::Paid(_), Some(booking)) = (entry.cause, entry.booking) {
+            self.sales.venue_payments.insert(booking, stated.money_moved_at(valid_record.event.at()));
+        }
 
-        let line = TillLine::of(entry, valid_record.event.at(), by_visitor, method, &*self);
+        let line = TillLine::of(entry, valid_record.event.at(), by_visitor, &stated, &*self);
         self.key_till.extend(line.as_ref().and_then(|line| line.by_key(entry)));
         self.till.extend(line);
     }

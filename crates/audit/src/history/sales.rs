@@ -192,6 +192,8 @@ impl RefundAmount {
 /// The holds, bookings and refunds of one opening. Each list is in log order.
 #[derive(Debug, Default)]
 pub struct Sales {
+    /// When staff took the payments for bookings that their visitors had confirmed.
+    pub(super) venue_payments: HashMap<BookingId, Timestamp>,
     pub holds: Vec<Hold>,
     pub bookings: Vec<Booking>,
     pub refunds: Vec<Refund>,

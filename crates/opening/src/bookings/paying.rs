@@ -8,7 +8,7 @@ use usher_events::time::Timestamp;
 use super::{Booking, Bookings};
 use crate::holds::Holds;
 use crate::inventory::Inventory;
-use crate::{ApplyError, Decision, Refusal};
+use crate::{ApplyError, Decision, Opening, Refusal};
 
 impl Booking {
     /// The price of the remaining seats, if it is above zero and has not been paid.
@@ -64,5 +64,12 @@ impl Bookings {
     pub(crate) fn apply_paid(&mut self, event: &BookingPaid) -> Result<(), ApplyError> {
         self.require_mut(event.booking)?.is_paid = true;
         Ok(())
+    }
+}
+
+impl Opening {
+    /// When a booking was made. Its payment at the venue cannot be earlier.
+    pub fn booking_time(&self, booking: BookingId) -> Option<Timestamp> {
+        Some(self.bookings.by_id.get(&booking)?.confirmed_at)
     }
 }

@@ -25,7 +25,7 @@ impl Bookings {
     /// Adds the money that an event moves. Its other changes must have been applied.
     pub(super) fn add_to_till(&mut self, located: &PositionedEvent, stated: &Metadata) {
         for entry in located.ledger() {
-            let line = TillLine::of(&entry, located.event.at(), located.by_visitor, stated.method, &*self);
+            let line = TillLine::of(&entry, located.event.at(), located.by_visitor, stated, &*self);
             self.brief.key_till.extend(line.as_ref().and_then(|line| line.by_key(&entry)));
             self.brief.till.extend(line);
         }

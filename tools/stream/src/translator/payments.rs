@@ -8,6 +8,7 @@ use usher_events::ledger::{Cause, Entry};
 use usher_events::plan::Money;
 use usher_events::takings::{BookingPayment, TakingsPart};
 use usher_events::time::Timestamp;
+use usher_projector::store::PositionedEvent;
 
 use crate::vocabulary::{PaymentStatus, Time};
 
@@ -17,12 +18,16 @@ use crate::vocabulary::{PaymentStatus, Time};
 pub(super) struct VenuePayments(HashMap<BookingId, Option<Timestamp>>);
 
 impl VenuePayments {
-    /// Applies a ledger entry of an event that happened at `at`.
-    pub(super) fn apply(&mut self, entry: &Entry<'_>, at: Timestamp, by_visitor: bool) {
+    /// Applies a ledger entry of the event in `positioned`.
+    pub(super) fn apply(&mut self, entry: &Entry<'_>, positioned: &PositionedEvent) {
+        let by_visitor = positioned.by_visitor;
         let is_confirmation = matches!(entry.cause, Cause::Booked { .. });
         let is_collection = matches!(entry.cause, Cause::Paid(_)) || is_confirmation && entry.is_house();
         if let Some(booking) = entry.booking.filter(|_| is_collection || is_confirmation && by_visitor) {
-            self.0.insert(booking, is_collection.then_some(at));
+            self.0.insert(
+                booking,
+                is_collection.then(|| positioned.metadata().money_moved_at(positioned.event.at())),
+            );
         }
     }
 

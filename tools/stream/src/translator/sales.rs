@@ -12,6 +12,7 @@ use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
 use usher_projector::booking::{NamedHall, SeatDescription};
+use usher_projector::store::PositionedEvent;
 use usher_projector::webhooks::vacated_seats;
 
 use super::UnknownReference;
@@ -71,15 +72,16 @@ fn known<T>(value: Option<T>, kind: &'static str) -> Found<T> {
 }
 
 impl Sales {
-    /// Applies `event`. Returns a public event for each resulting entry in the seat ledger that has a webhook type.
-    pub(super) fn apply(&mut self, event: &Event, by_visitor: bool) -> Found<Vec<Fact>> {
+    /// Applies an event. Returns a public event for each resulting entry in the seat ledger that has a webhook type.
+    pub(super) fn apply(&mut self, positioned: &PositionedEvent) -> Found<Vec<Fact>> {
+        let event = &*positioned.event;
         event.parts().for_each(|part| self.apply_setup(&part));
         self.names.apply(event);
         let entries = ledger::entries(event, None);
         let vacated = vacated_seats(&entries);
         let mut facts = Vec::new();
         for entry in &entries {
-            self.venue_payments.apply(entry, event.at(), by_visitor);
+            self.venue_payments.apply(entry, positioned);
             let Some(payload) = self.apply_entry(entry, vacated)? else { continue };
             let subject = match entry.booking {
                 Some(booking) => format!("bookings/{booking}"),

@@ -95,7 +95,6 @@ export const en = {
   }),
   settleAtBoxOffice: "Settle it at the box office.",
   amountChanged: "The amount due has changed. Collect the new amount instead.",
-  countsOnUploadDay: "Offline payments count in the till on the day they are uploaded.",
 
   sharedEntrance: "Shared entrance for all halls",
   oneShowing: "Check in one showing only",

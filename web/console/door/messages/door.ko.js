@@ -80,7 +80,6 @@ export const ko = {
   },
   settleAtBoxOffice: "매표소에서 정산하세요.",
   amountChanged: "결제할 금액이 바뀌었습니다. 바뀐 금액으로 받으세요.",
-  countsOnUploadDay: "오프라인 결제는 업로드한 날의 정산에 포함됩니다.",
 
   sharedEntrance: "전체 상영관 공용 입구",
   oneShowing: "한 회차만 입장 확인",

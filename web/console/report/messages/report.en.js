@@ -94,7 +94,7 @@ export const en = {
   tillWithoutOnline: "Money also moved online or at kiosks. To see it, change “Payments”.",
   tillWithoutVenue: "Money also moved at the venue. To see it, change “Payments”.",
   tillNote:
-    "A day runs from 05:00 to 05:00, and never changes afterwards. A refund counts when it is marked as refunded, and an exchange counts only its difference. Cash from an offline door counts on the day of its upload. Rehearsals are left out.",
+    "A day runs from 05:00 to 05:00. A refund counts when it is marked as refunded, and an exchange counts only its difference. An offline door's payments are added to their day once it reconnects. Rehearsals are left out.",
   tillUpTo: "Two weeks up to",
   tillEmpty: "Nothing was taken or paid out in these two weeks.",
   tillUnavailable: "The till can't be read right now. It will appear here as soon as it can.",
