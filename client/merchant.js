@@ -8,6 +8,7 @@ import { fetchWithRetries } from "./retries.js";
 const HOLD = "/v1/openings/{opening}/holds/{hold}";
 const PAYMENT = "/v1/openings/{opening}/holds/{hold}/payments/{payment}";
 const BOOKING = "/v1/openings/{opening}/bookings/{booking}";
+const REFUND_PAYMENT = "/v1/openings/{opening}/refunds/{refund}/payment";
 const NO_PASS = {
   type: "urn:usher:problem:unauthorized",
   detail: "The visitor's pass is missing or malformed. The page gets it from `seats.startPayment`.",
@@ -78,7 +79,8 @@ export function createMerchant({ baseUrl, key, attempts, timeoutMs = 15_000 }) {
     cancelForVisitor: ({ seat, ...path }) =>
       unwrap(api.POST(`${BOOKING}/visitor-cancellation`, { params: { path }, body: { seat } })),
     doorCode: (path) => unwrap(api.POST(`${BOOKING}/code`, { params: { path }, body: {} })),
-    markRefundPaid: (path) => unwrap(api.PUT("/v1/openings/{opening}/refunds/{refund}/payment", { params: { path } })),
+    markRefundPaid: (path) => unwrap(api.PUT(REFUND_PAYMENT, { params: { path } })),
+    markRefundFailed: (path) => unwrap(api.DELETE(REFUND_PAYMENT, { params: { path } })),
     queueTicket: (path) => unwrap(api.GET("/v1/openings/{opening}/tickets/{ticket}", { params: { path } })),
     bookings: paginate("bookings"),
     holds: paginate("holds"),

@@ -55,6 +55,9 @@ export interface Merchant {
   /** Reports a refund that you have paid. The kinds `already-repaid` and `repaid-elsewhere` are final: staff have
    * repaid it or will, so alert them. */
   markRefundPaid(ids: Ids<"refund">): Promise<Schemas["PaidBackAnswer"]>;
+  /** Reports that your refund has failed for good, also after `markRefundPaid`. It is then due, and only staff can repay
+   * it. The kind `already-repaid` means that somebody else has. */
+  markRefundFailed(ids: Ids<"refund">): Promise<Schemas["RefundFailedAnswer"]>;
   queueTicket(ids: Ids<"ticket">): Promise<Schemas["TicketDocument"]>;
   /** Iterates over all pages, requesting each when it is reached. `limit` is the size of a page. */
   bookings(opening: string, filter?: Filter<"bookings">): Rows<Schemas["ListedBooking"]>;

@@ -382,3 +382,18 @@ pub struct RefundPaid {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub taken_over: bool,
 }
+
+/// The shop or a sales channel reported that its refund has failed for good. The refund is due, and only staff can pay it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RefundFailed {
+    /// When the writer decided this event.
+    pub at: Timestamp,
+    /// The refund's id.
+    pub refund: RefundId,
+    /// The queue ticket that the refund belongs to.
+    pub ticket: Ticket,
+    /// The merchant's reference for the refunded payment.
+    pub payment_reference: PaymentReference,
+    /// Whether the refund had been marked as paid. The money then returns to the till.
+    pub was_paid: bool,
+}

@@ -303,6 +303,7 @@ events! {
             4 in format 3 if |event| event.seats.is_some() || !event.fares.is_empty(),
         },
         RefundPaid { 1 in format 2, 2 in format 5 if |event| event.taken_over },
+        RefundFailed { 1 in format 5 },
     }
 
     /// Matches the writer's housekeeping events.

@@ -73,6 +73,11 @@ pub enum Cause<'a> {
     Unbooked(RefundReason),
     /// A refund was paid.
     Refunded,
+    /// The shop's refund has failed, and staff must pay it.
+    RefundFailed {
+        /// Whether the refund had been marked as paid.
+        was_paid: bool,
+    },
     /// Guests checked in. If the entry lists no seats, the check-in covers the whole booking.
     CheckedIn(Scan<'a>),
     /// Staff undid a check-in.
@@ -112,7 +117,7 @@ pub struct Entry<'a> {
     pub reference: Option<&'a str>,
     /// The shop's reference for the payment.
     pub payment: Option<&'a PaymentReference>,
-    /// The refund that is due, or was paid.
+    /// The refund that is due, was paid or has failed.
     pub refund: Option<RefundId>,
     /// Whether staff paid the refund of an online payment, in the shop's place.
     pub is_taken_over: bool,
@@ -182,6 +187,7 @@ impl<'a> Entry<'a> {
             | Cause::Paid(_)
             | Cause::Unbooked(_)
             | Cause::Refunded
+            | Cause::RefundFailed { .. }
             | Cause::CheckedIn(_)
             | Cause::CheckInUndone(_)
             | Cause::CodeReplaced
@@ -217,9 +223,9 @@ impl<'a> Entry<'a> {
         self.ticket == Some(Ticket::HOUSE)
     }
 
-    /// The id of the refund that this entry makes due, if any.
+    /// The id of the refund that this entry creates, if any.
     pub fn refund_due(&self) -> Option<RefundId> {
-        self.refund.filter(|_| self.cause != Cause::Refunded)
+        self.refund.filter(|_| !matches!(self.cause, Cause::Refunded | Cause::RefundFailed { .. }))
     }
 
     /// Whether this is the first of the two entries that record a seat swap or a booking move.
@@ -373,6 +379,14 @@ pub(crate) fn for_each_entry<'a>(event: &'a Event, mut add: impl FnMut(Entry<'a>
             is_taken_over: event.taken_over,
             ..Entry::for_booking(Cause::Refunded, event.ticket, event.refund.booking)
         }),
+        Event::RefundFailed(event) => {
+            let cause = Cause::RefundFailed { was_paid: event.was_paid };
+            add(Entry {
+                payment: Some(&event.payment_reference),
+                refund: Some(event.refund),
+                ..Entry::for_booking(cause, event.ticket, event.refund.booking)
+            });
+        }
         Event::CheckedIn(event) => {
             let scan = Scan { check_in: event.check_in, door: &event.door, at: event.entered_at };
             add(Entry::for_booking(Cause::CheckedIn(scan), event.ticket, event.booking)

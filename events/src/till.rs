@@ -67,8 +67,8 @@ pub struct TillLine {
     pub venue: Option<String>,
     /// Where the payments were made.
     pub payment_place: PaymentPlace,
-    /// The payments of that day, including those that were refunded later or booked nothing. Of an exchange, only the
-    /// difference counts.
+    /// The payments of that day, including those that were refunded later or booked nothing, and paid refunds that
+    /// came back. Of an exchange, only the difference counts.
     pub taken: Money,
     /// The refunds that were marked as paid on that day, and the differences that exchanges gave back.
     pub paid_out: Money,
@@ -188,7 +188,9 @@ fn moved_payment(entry: &Entry<'_>, by_visitor: bool, facts: &impl SaleFacts) ->
             Some(ShowingPayment { place: PaymentPlace::Venue, ..facts.refunded_payment(entry.refund?)? })
         }
         // A payment that booked nothing is in the till until its refund is paid.
-        Cause::Unbooked(_) | Cause::Refunded => facts.refunded_payment(entry.refund?),
+        Cause::Unbooked(_) | Cause::Refunded | Cause::RefundFailed { was_paid: true } => {
+            facts.refunded_payment(entry.refund?)
+        }
         Cause::Blocked(_)
         | Cause::Unblocked
         | Cause::Held
@@ -202,6 +204,7 @@ fn moved_payment(entry: &Entry<'_>, by_visitor: bool, facts: &impl SaleFacts) ->
         | Cause::MovedFrom { .. }
         | Cause::MovedTo
         | Cause::Cancelled
+        | Cause::RefundFailed { was_paid: false }
         | Cause::CheckedIn(_)
         | Cause::CheckInUndone(_)
         | Cause::CodeReplaced

@@ -134,7 +134,7 @@ export class Refunds {
    */
   async #follow(order, refund, { status, amount }) {
     this.#save(refund, { amount, problem: undefined });
-    if (status === "failed") return this.#escalate(order, refund, "it has failed, even if usher lists it as paid");
+    if (status === "failed") return this.#reportFailure(order, refund);
     if (status === "pending") return { state: "sent", checkAtMs: Date.now() + MAX_PAUSE_MS };
     if (refund.state === "marked")
       return { checkAtMs: Date.now() < (refund.markedAtMs ?? 0) + WATCH_MS ? Date.now() + DAY_MS : null };
@@ -147,6 +147,23 @@ export class Refunds {
       // `already-repaid` and `repaid-elsewhere` are final.
       return this.#escalate(order, refund, `the provider has paid it, but usher answers ${error.kind}`, RECLAIM);
     }
+  }
+
+  /**
+   * Makes the refund due in usher before the alert, so that staff can take it over.
+   * @param {Order} order
+   * @param {Refund} refund
+   * @returns {Changes}
+   */
+  async #reportFailure(order, refund) {
+    try {
+      await this.#usher.markRefundFailed({ opening: order.opening, refund: refund.refund });
+    } catch (error) {
+      if (error instanceof UsherError && ["already-repaid", "repaid-elsewhere"].includes(error.kind))
+        return { state: "manual" };
+      throw error;
+    }
+    return this.#escalate(order, refund, "it has failed at the provider");
   }
 
   /**

@@ -1,4 +1,4 @@
-//! Routes that confirm, move and cancel bookings, and record payments at the venue and paid refunds.
+//! Routes that confirm, move and cancel bookings, and record payments at the venue and the outcomes of refunds.
 
 use std::collections::BTreeMap;
 
@@ -13,8 +13,8 @@ use usher_opening::{Command, Refusal};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::callers::{BookingManager, BoxOffice, Cashier, Payer, Seller};
-use super::openapi::{BookingResponse, RefundPaidResponse};
+use super::callers::{BookingManager, BoxOffice, Cashier, OnlineSeller, Payer, Seller};
+use super::openapi::{BookingResponse, RefundFailedResponse, RefundPaidResponse};
 use super::sender::Sender;
 use super::stated::{MethodParam, Stated};
 use super::{SharedState, response};
@@ -25,7 +25,7 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
         .routes(routes!(record_payment))
         .routes(routes!(cancel_seat))
         .routes(routes!(cancel_for_visitor))
-        .routes(routes!(mark_refund_paid))
+        .routes(routes!(mark_refund_paid, mark_refund_failed))
 }
 
 /// The hold to book, and its payment.
@@ -342,4 +342,27 @@ async fn mark_refund_paid(
     Query(RefundParams { take_over }): Query<RefundParams>,
 ) -> Result<Response, Problem> {
     state.decide(opening, None, sender.stating(stated), Command::PayBack { refund, take_over }).await
+}
+
+/// Report that a refund has failed for good.
+///
+/// The refund is due again, even if you have marked it as paid. Only staff can repay it from then on, by taking it
+/// over. The request is safe to repeat.
+#[utoipa::path(
+    delete, path = "/v1/openings/{opening}/refunds/{refund}/payment", tag = "seats",
+    security(("merchant" = []), ("channel" = [])),
+    params(("opening" = String, Path), ("refund" = String, Path, description = "Id from the list of refunds")),
+    responses(
+        (status = 200, description = "Recorded, now or earlier; the refund is due", body = RefundFailedResponse),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-refund`"),
+        (status = 409, description = "Problem `already-repaid` with `paid_at` and `by_staff`, if somebody else has paid \
+            it; `repaid-elsewhere`")
+    )
+)]
+async fn mark_refund_failed(
+    State(state): State<SharedState>,
+    Path((opening, refund)): Path<(OpeningId, RefundId)>,
+    OnlineSeller(sender): OnlineSeller,
+) -> Result<Response, Problem> {
+    response::created_as_ok(state.decide(opening, None, sender, Command::FailRefund { refund }).await)
 }

@@ -191,6 +191,22 @@ async fn authorize_seller(
     }
 }
 
+/// Authorises a caller who takes payments online: the merchant or a sales channel.
+pub(super) struct OnlineSeller(pub(super) Sender);
+
+impl FromRequestParts<SharedState> for OnlineSeller {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
+        let (caller, opening) = caller_and_opening(parts, state).await?;
+        let actor = match caller.channel_ticket(Scope::Write, &opening)? {
+            Some(ticket) => Actor::Channel(ticket),
+            None => with_reason(parts, caller.merchant(&opening)?).await?,
+        };
+        Ok(Self(actor.into()))
+    }
+}
+
 /// Authenticates a caller who may act on a booking: its visitor or a [`Seller`].
 pub(super) struct BookingManager(pub(super) Sender);
 

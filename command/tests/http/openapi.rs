@@ -82,6 +82,7 @@ async fn the_openapi_document_lists_exactly_the_expected_routes() {
         ("/v1/openings/{opening}/check-ins/{check_in}", "put"),
         ("/v1/openings/{opening}/check-ins/{check_in}", "delete"),
         ("/v1/openings/{opening}/refunds/{refund}/payment", "put"),
+        ("/v1/openings/{opening}/refunds/{refund}/payment", "delete"),
     ]);
     assert_eq!(routes, expected);
 }

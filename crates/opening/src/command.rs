@@ -342,6 +342,8 @@ pub enum Command {
         #[serde(skip)]
         take_over: bool,
     },
+    /// Records that the shop's refund has failed for good, which leaves it to staff.
+    FailRefund { refund: RefundId },
 
     /// Timer: closes the lobby at `opens_at`.
     CloseLobby { cohort_root: Hash, count: u32 },

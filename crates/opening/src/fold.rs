@@ -109,6 +109,7 @@ impl Opening {
             Event::RefundPaid(event) => {
                 self.settlements.apply_refund_paid(event, Repayer::new(staff_key, envelope.by_channel))?
             }
+            Event::RefundFailed(event) => self.settlements.apply_refund_failed(event)?,
             Event::BookingMoved(event) => self.apply_booking_moved(event)?,
             Event::BookingExchanged(event) => self.apply_booking_exchanged(event)?,
             Event::ExchangeStarted(event) => {

@@ -372,6 +372,9 @@ impl Opening {
             &Command::PayBack { refund, take_over } => {
                 self.settlements.record_refund_paid(now, &request.actor, refund, take_over)
             }
+            &Command::FailRefund { refund } => {
+                self.settlements.record_refund_failed(now, &request.actor, refund)
+            }
 
             // Timers, which only the writer issues.
             Command::CloseLobby { cohort_root, count } => self.close_lobby(now, *cohort_root, *count),

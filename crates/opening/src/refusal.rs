@@ -84,7 +84,7 @@ pub enum Refusal {
     OtherDifference { difference: Option<Difference> },
     #[error("{}", match .payment_place {
         PaymentPlace::Online => "the payment was made online, so the shop repays it, unless staff send `take_over`",
-        PaymentPlace::Venue => "the payment was made at the venue, so staff repay it",
+        PaymentPlace::Venue => "the payment was made at the venue or the shop's refund has failed, so staff repay it",
     })]
     RepaidElsewhere { payment_place: PaymentPlace },
     #[error("somebody else has already paid this refund")]

@@ -45,7 +45,7 @@ pub(super) struct PaidRefundRow<'a> {
     pub(super) opening: &'a OpeningId,
     pub(super) booking: BookingId,
     pub(super) seats_left: u32,
-    pub(super) paid_at: Timestamp,
+    pub(super) paid_at: Option<Timestamp>,
 }
 
 impl TableRow for PaidRefundRow<'_> {

@@ -8,7 +8,7 @@ use async_trait::async_trait;
 use sha2::{Digest, Sha256};
 use sqlx::PgConnection;
 use usher_events::event::{Event, NewSeats, TicketState};
-use usher_events::ids::{BookingId, OpeningId, SeatId, Ticket};
+use usher_events::ids::{BookingId, OpeningId, RefundId, SeatId, Ticket};
 use usher_events::ledger::{Cause, Entry, Scan};
 use usher_events::plan::Showing;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
@@ -129,7 +129,8 @@ struct OutcomeRows<'a> {
     withheld_seats: Vec<WithheldSeatRow<'a>>,
     unpaid_bookings: Vec<UnpaidBookingRow<'a>>,
     paid_bookings: Vec<VenuePaymentRow<'a>>,
-    paid_refunds: Vec<PaidRefundRow<'a>>,
+    /// Each refund's last outcome, because one statement cannot update a row twice.
+    paid_refunds: HashMap<(&'a OpeningId, RefundId), PaidRefundRow<'a>>,
     undone_check_ins: Vec<UndoneCheckInRow<'a>>,
     booking_moves: Vec<BookingMove<'a>>,
 }
@@ -195,9 +196,11 @@ impl<'a> OutcomeRows<'a> {
             }
             Cause::Cancelled => self.refunds.extend(refund(None)),
             Cause::Unbooked(reason) => self.refunds.extend(refund(Some(reason))),
-            Cause::Refunded => {
-                let paid = |seats_left| PaidRefundRow { opening, booking, seats_left, paid_at: at };
-                self.paid_refunds.extend(seats_left.map(paid));
+            Cause::Refunded | Cause::RefundFailed { .. } => {
+                let paid_at = (entry.cause == Cause::Refunded).then_some(at);
+                let row =
+                    |id: RefundId| PaidRefundRow { opening, booking, seats_left: id.seats_left, paid_at };
+                self.paid_refunds.extend(entry.refund.map(|id| ((opening, id), row(id))));
             }
             Cause::CheckedIn(Scan { check_in, door, at: entered_at }) => {
                 let door =
@@ -242,7 +245,8 @@ impl<'a> OutcomeRows<'a> {
         insert_rows(connection, partition, &self.paid_bookings, REPLACE_PAYMENT).await?;
 
         execute_with_rows(connection, &self.paid_bookings, MARK_BOOKINGS_PAID_SQL).await?;
-        execute_with_rows(connection, &self.paid_refunds, MARK_REFUNDS_PAID_SQL).await?;
+        let paid_refunds = Vec::from_iter(self.paid_refunds.into_values());
+        execute_with_rows(connection, &paid_refunds, MARK_REFUNDS_PAID_SQL).await?;
         execute_with_rows(connection, &self.undone_check_ins, UNDO_CHECK_INS_SQL).await?;
 
         // Apply moves one at a time, because a booking may move twice in a batch.

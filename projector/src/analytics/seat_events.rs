@@ -75,6 +75,7 @@ impl SeatEvent {
             | Cause::PaymentEnded
             | Cause::Paid(_)
             | Cause::Refunded
+            | Cause::RefundFailed { .. }
             | Cause::CheckedIn(_)
             | Cause::CheckInUndone(_)
             | Cause::CodeReplaced

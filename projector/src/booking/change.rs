@@ -52,7 +52,8 @@ pub enum Change {
     /// Adds a refund that is due.
     Refund(Refund),
     /// Marks a refund as paid.
-    RefundPaid(RefundId, Repayment),
+    /// A refund was paid, or with `None`, is due again.
+    RefundPaid(RefundId, Option<Repayment>),
     /// Records whether a payment resulted in a booking or a refund.
     Settlement(HoldId, PaymentReference, SettlementView),
     /// Records an operator's action.
@@ -258,8 +259,9 @@ impl Change {
                     method: located.metadata().method,
                     is_taken_over: entry.is_taken_over,
                 };
-                vec![Self::RefundPaid(required(entry.refund, "refund")?, repayment)]
+                vec![Self::RefundPaid(required(entry.refund, "refund")?, Some(repayment))]
             }
+            Cause::RefundFailed { .. } => vec![Self::RefundPaid(required(entry.refund, "refund")?, None)],
             Cause::Blocked(_) | Cause::Unblocked | Cause::SwappedOut | Cause::MovedFrom { .. } => Vec::new(),
         })
     }

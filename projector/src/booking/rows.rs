@@ -66,7 +66,7 @@ pub(super) struct BookingRows {
     pub(super) staff_actions: Vec<(OpeningId, Offset, StaffAction)>,
     pub(super) seat_history: Vec<SeatHistoryRow>,
     pub(super) refunds: Vec<(OpeningId, Refund)>,
-    pub(super) refunds_paid: Vec<(OpeningId, RefundId, Repayment, Offset)>,
+    pub(super) refunds_paid: Vec<(OpeningId, RefundId, Option<Repayment>, Offset)>,
     pub(super) shown_names: Vec<ShownNameRow>,
     /// The hall changes of one event, which are applied after all other rows.
     pub(super) hall_changes: Option<(OpeningId, Vec<HallChanged>)>,

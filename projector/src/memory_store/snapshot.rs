@@ -21,7 +21,7 @@ use crate::store::{Checkpoint, StoreError};
 
 /// Snapshot version. Increment it when the views' logic or serialised layout changes; snapshots of other
 /// versions are ignored.
-pub const VERSION: u32 = 17;
+pub const VERSION: u32 = 18;
 
 /// The minimum number of new records for a periodic snapshot; fewer replay in under a second.
 const MIN_NEW_RECORDS: u64 = 100_000;

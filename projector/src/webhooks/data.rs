@@ -38,6 +38,7 @@ pub(super) enum WebhookData {
     CodeReplaced(CodeReplacedData),
     RefundDue(RefundDueData),
     RefundPaid(RefundPaidData),
+    RefundFailed(RefundFailedData),
     ShowingChanged(ShowingChangedData),
     VisitorAdmitted(VisitorAdmittedData),
 }
@@ -56,6 +57,7 @@ impl WebhookData {
             Self::CodeReplaced(_) => WebhookKind::CodeReplaced,
             Self::RefundDue(_) => WebhookKind::RefundDue,
             Self::RefundPaid(_) => WebhookKind::RefundPaid,
+            Self::RefundFailed(_) => WebhookKind::RefundFailed,
             Self::ShowingChanged(_) => WebhookKind::ShowingChanged,
             Self::VisitorAdmitted(_) => WebhookKind::VisitorAdmitted,
         }
@@ -309,6 +311,19 @@ pub struct RefundPaidData {
     /// Whether staff repaid an online payment in the shop's place. Omitted if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(super) taken_over: bool,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+pub struct RefundFailedData {
+    #[serde(flatten)]
+    pub(super) booking: BookingFields,
+    #[schema(value_type = String)]
+    pub(super) payment_reference: PaymentReference,
+    /// The refund's id.
+    #[schema(value_type = String)]
+    pub(super) refund: RefundId,
+    /// Whether the refund had been marked as paid.
+    pub(super) was_paid: bool,
 }
 
 /// The showing after the change.

@@ -102,6 +102,7 @@ impl MessageEnricher {
             WebhookKind::HoldExtended
             | WebhookKind::BookingPaid
             | WebhookKind::RefundPaid
+            | WebhookKind::RefundFailed
             | WebhookKind::CodeReplaced => message.unmarked_body(),
         };
         Ok(if is_rehearsal { marked_as_rehearsal(body) } else { body })

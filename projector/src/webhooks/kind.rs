@@ -44,6 +44,9 @@ pub enum WebhookKind {
     /// Staff recorded a booking's payment at the venue.
     #[serde(rename = "booking.paid")]
     BookingPaid,
+    /// The shop's refund has failed, and staff must pay it.
+    #[serde(rename = "refund.failed")]
+    RefundFailed,
 }
 
 impl WebhookKind {
@@ -63,6 +66,7 @@ impl WebhookKind {
             Self::CodeReplaced => "booking.code_replaced",
             Self::VisitorAdmitted => "visitor.admitted",
             Self::BookingPaid => "booking.paid",
+            Self::RefundFailed => "refund.failed",
         }
     }
 }

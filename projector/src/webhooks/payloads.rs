@@ -9,8 +9,8 @@ use usher_events::time::Timestamp;
 
 use super::data::{
     BookingCancelledData, BookingConfirmedData, BookingFields, BookingMovedData, BookingPaidData,
-    CodeReplacedData, HoldEndedData, HoldExtendedData, HoldFields, RefundDueData, RefundPaidData, SeatFields,
-    SeatsHeldData, ShowingChangedData, VisitorAdmittedData, WebhookData,
+    CodeReplacedData, HoldEndedData, HoldExtendedData, HoldFields, RefundDueData, RefundFailedData,
+    RefundPaidData, SeatFields, SeatsHeldData, ShowingChangedData, VisitorAdmittedData, WebhookData,
 };
 use super::kind::WebhookKind;
 use super::message::StoredData;
@@ -166,6 +166,12 @@ impl SaleChange<'_> {
                 payment_reference: entry.payment?.clone(),
                 refund: entry.refund?,
                 taken_over: entry.is_taken_over,
+            }),
+            Cause::RefundFailed { was_paid } => WebhookData::RefundFailed(RefundFailedData {
+                booking: self.booking()?,
+                payment_reference: entry.payment?.clone(),
+                refund: entry.refund?,
+                was_paid,
             }),
             Cause::CodeReplaced => WebhookData::CodeReplaced(CodeReplacedData {
                 booking: self.booking()?,

@@ -6,8 +6,8 @@
 use usher_http::openapi::register;
 use usher_projector::webhooks::data::{
     BookingCancelledData, BookingConfirmedData, BookingMovedData, BookingPaidData, CodeReplacedData,
-    HoldEndedData, HoldExtendedData, RefundDueData, RefundPaidData, SeatsHeldData, ShowingChangedData,
-    VisitorAdmittedData,
+    HoldEndedData, HoldExtendedData, RefundDueData, RefundFailedData, RefundPaidData, SeatsHeldData,
+    ShowingChangedData, VisitorAdmittedData,
 };
 use usher_projector::webhooks::{Attributes, WebhookKind};
 use utoipa::openapi::path::{OperationBuilder, ParameterBuilder, ParameterIn};
@@ -17,7 +17,7 @@ use utoipa::openapi::{
     Components, Content, HttpMethod, ObjectBuilder, OpenApi, PathItem, Paths, Ref, Required, Response, Type,
 };
 
-const WEBHOOK_KINDS: [WebhookKind; 13] = [
+const WEBHOOK_KINDS: [WebhookKind; 14] = [
     WebhookKind::SeatsHeld,
     WebhookKind::HoldExtended,
     WebhookKind::HoldReleased,
@@ -29,6 +29,7 @@ const WEBHOOK_KINDS: [WebhookKind; 13] = [
     WebhookKind::CodeReplaced,
     WebhookKind::RefundDue,
     WebhookKind::RefundPaid,
+    WebhookKind::RefundFailed,
     WebhookKind::ShowingChanged,
     WebhookKind::VisitorAdmitted,
 ];
@@ -54,6 +55,9 @@ fn summary_and_data(kind: WebhookKind, components: &mut Components) -> (&'static
         }
         WebhookKind::RefundDue => ("A payment could not be booked", register::<RefundDueData>(components)),
         WebhookKind::RefundPaid => ("A refund was marked as paid", register::<RefundPaidData>(components)),
+        WebhookKind::RefundFailed => {
+            ("The shop's refund failed, and is left to staff", register::<RefundFailedData>(components))
+        }
         WebhookKind::ShowingChanged => ("A showing was changed", register::<ShowingChangedData>(components)),
         WebhookKind::VisitorAdmitted => (
             "A visitor on the waitlist, or waiting for a venue, was admitted",

@@ -186,6 +186,8 @@ payloads! {
     RefundDue(UnbookedPayment) = WebhookKind::RefundDue.name(),
     /// A refund was marked as paid.
     RefundPaid(PaidRefund) = WebhookKind::RefundPaid.name(),
+    /// The shop's refund has failed. It is due, and staff must pay it.
+    RefundFailed(FailedRefund) = WebhookKind::RefundFailed.name(),
     /// A restore lost an event that had been published. Undo its effect.
     EventWithdrawn(Withdrawal) = "event.withdrawn",
 }

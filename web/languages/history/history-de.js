@@ -69,6 +69,7 @@ export const historyMessages = {
     CodeReplaced: () => "Das Ticket bekam einen neuen Code und eine neue Buchungsnummer. Die alten gelten nicht mehr.",
     BookingPaid: () => "Die Zahlung vor Ort wurde erfasst.",
     RefundPaid: () => "Das Geld wurde zurückgezahlt.",
+    RefundFailed: () => "Die Rückzahlung ist fehlgeschlagen. Die Kasse zahlt das Geld zurück.",
     BookingCancelled: ({ seats }) => `Die Plätze ${seats} wurden storniert.`,
     BookingExchanged: () => "Die Kasse hat die Buchung umgetauscht.",
     RefundDue: () => "Aus einer Zahlung konnte keine Buchung werden: Das Geld geht an Sie zurück.",

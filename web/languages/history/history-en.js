@@ -67,6 +67,7 @@ export const historyMessages = {
     CodeReplaced: () => "The ticket got a new code and reference. The old ones are no longer valid.",
     BookingPaid: () => "Staff recorded the payment at the venue.",
     RefundPaid: () => "The money was paid back.",
+    RefundFailed: () => "The refund did not go through. The box office will pay you back.",
     BookingCancelled: ({ seats }) => `Seats ${seats} were cancelled.`,
     BookingExchanged: () => "The box office exchanged the booking.",
     RefundDue: () => "A payment could not become a booking: the money goes back to you.",

@@ -68,6 +68,7 @@ export const historyMessages = {
     CodeReplaced: () => "La entrada recibió un código y un número de reserva nuevos. Los anteriores ya no son válidos.",
     BookingPaid: () => "Se registró el pago en el lugar.",
     RefundPaid: () => "Se devolvió el dinero.",
+    RefundFailed: () => "La devolución ha fallado. La taquilla devolverá el dinero.",
     BookingCancelled: ({ seats }) => `Los asientos ${seats} se cancelaron.`,
     BookingExchanged: () => "La taquilla cambió la reserva por otra.",
     RefundDue: () => "Un pago no pudo convertirse en reserva: se te devuelve el dinero.",

@@ -66,6 +66,7 @@ export const historyMessages = {
     CodeReplaced: () => "入場コードと予約番号が再発行されました。以前のものは使えません。",
     BookingPaid: () => "会場でのお支払いが完了しました。",
     RefundPaid: () => "返金が完了しました。",
+    RefundFailed: () => "返金できませんでした。窓口から返金します。",
     BookingCancelled: ({ seats }) => `${seats}の予約がキャンセルされました。`,
     BookingExchanged: () => "窓口で予約が交換されました。",
     RefundDue: () => "支払いが予約につながらなかったため、返金されます。",

@@ -66,6 +66,7 @@ export const historyMessages = {
     CodeReplaced: () => "입장 코드와 예매 번호가 재발급되었습니다. 이전 것은 사용할 수 없습니다.",
     BookingPaid: () => "현장 결제가 완료되었습니다.",
     RefundPaid: () => "환불이 완료되었습니다.",
+    RefundFailed: () => "환불에 실패했습니다. 매표소에서 환불해 드립니다.",
     BookingCancelled: ({ seats }) => `${seats} 좌석 예매가 취소되었습니다.`,
     BookingExchanged: () => "매표소에서 예매를 교환했습니다.",
     RefundDue: () => "결제가 예매로 이어지지 못해 금액을 돌려드립니다.",

@@ -59,6 +59,7 @@ export const historyMessages = {
     CodeReplaced: () => "入场码和预订编号已更换，旧的已失效。",
     BookingPaid: () => "已在现场付款。",
     RefundPaid: () => "已退款。",
+    RefundFailed: () => "退款失败，将由售票处退款。",
     BookingCancelled: ({ seats }) => `座位${seats}已取消。`,
     BookingExchanged: () => "售票处已为此预订换票。",
     RefundDue: () => "付款未能成为预订，款项将退还。",

@@ -232,8 +232,32 @@ test("a refund that fails weeks after it succeeded goes to staff, even without a
   await shop.retryAfter(DAY_MS);
   await shop.settlement.advance(shop.order);
   assert.equal(shop.alerts.length, 1);
-  assert.match(shop.alerts[0], /it has failed, even if usher lists it as paid/);
+  assert.match(shop.alerts[0], /it has failed at the provider.* Take the refund over/);
   assert.equal(shop.money.refunded, 0);
+  assert.deepEqual(await shop.statesInUsher(), ["due"]);
+
+  const ids = { opening: shop.order.opening, refund: `${shop.order.booking}.0` };
+  await assert.rejects(usher.markRefundPaid(ids), { kind: "repaid-elsewhere" });
+  await shop.takeOver();
+  await assert.rejects(usher.markRefundFailed(ids), { kind: "already-repaid" });
+  assert.deepEqual(await shop.statesInUsher(), ["paid"]);
+});
+
+test("staff are not asked to repay a failed refund that they have already taken over", async (t) => {
+  const shop = await new Shop(t).pay("refund-fails");
+  await shop.cancel();
+  t.mock.method(usher, "markRefundPaid", () => Promise.reject(new Error("no response")));
+  await shop.retryAfter(0);
+  await shop.takeOver();
+
+  const failing = t.mock.method(shop.provider, "refundsOf", async () => ({
+    refunds: [{ label: `${shop.order.booking}.0`, status: "failed", amount: TOTAL }],
+  }));
+  await shop.retryAfter(2_000);
+
+  assert.ok(failing.mock.callCount() > 0);
+  assert.deepEqual(shop.refundStates, ["manual"]);
+  assert.deepEqual(shop.alerts, []);
 });
 
 test("a refund that has not failed within 35 days is no longer watched", async (t) => {

@@ -45,6 +45,8 @@ described! {
     BookingResponse = "BookingAnswer" by response;
     BookingCheckInsResponse = "GuestsAnswer" by response;
     RefundPaidResponse = "PaidBackAnswer" by response;
+    // No result has this title, so the response has only its position.
+    RefundFailedResponse = "RefundFailedAnswer" by response;
     ListedShowing = "ListedShowing" by listed_showing;
 }
 

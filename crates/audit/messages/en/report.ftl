@@ -480,7 +480,7 @@ till-answer = { $n ->
     [one] Payments or refunds were recorded on 1 day.
    *[other] Payments or refunds were recorded on { $n } days.
 }
-till-note = A day runs from 05:00 to 05:00 in the time zone that the showing had at the time, or in UTC without one. A refund counts on the day when it was marked as paid, in the place where its payment was made. If staff repaid an online payment, it counts at the venue. Of an exchange, only the difference counts, in the new booking’s opening.
+till-note = A day runs from 05:00 to 05:00 in the time zone that the showing had at the time, or in UTC without one. A refund counts on the day when it was marked as paid, in the place where its payment was made. If staff repaid an online payment, it counts at the venue. A refund that fails afterwards counts as taken on that day. Of an exchange, only the difference counts, in the new booking’s opening.
 till-cash = Cash
 till-card = Card
 till-other = Other
@@ -602,6 +602,7 @@ act-step = { $event ->
     [CodeReplaced] Replaced the door code of { $seats }.
     [RefundDue] Reported a payment that could not book { $seats }.
     [RefundPaid] Reported a refund as paid.
+    [RefundFailed] Reported a refund as failed.
     [VisitorEntered] Started an admitted visitor’s visit.
     [VisitsEnded] Reported the end of a visit.
    *[other] { $event }

@@ -110,6 +110,7 @@ impl History {
             | Cause::MovedTo
             | Cause::Unbooked(_)
             | Cause::Refunded
+            | Cause::RefundFailed { .. }
             | Cause::CheckedIn(_)
             | Cause::CheckInUndone(_)
             | Cause::CodeReplaced

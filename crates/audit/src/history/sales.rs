@@ -118,6 +118,7 @@ pub enum BookingFollowUp {
     PaidBack,
     /// Staff repaid an online payment at the venue, in the shop's place.
     RefundTakenOver,
+    RefundFailed,
     /// Staff collected this amount at the venue.
     Paid(Money),
 }
@@ -363,14 +364,14 @@ impl Sales {
     ) -> Option<()> {
         let id = entry.booking?;
         let mut note = |follow_up| self.later.entry(id).or_default().push((when, actor.into(), follow_up));
-        if entry.cause == Cause::Refunded {
-            note(if entry.is_taken_over {
-                BookingFollowUp::RefundTakenOver
-            } else {
-                BookingFollowUp::PaidBack
+        if matches!(entry.cause, Cause::Refunded | Cause::RefundFailed { .. }) {
+            note(match entry.cause {
+                Cause::RefundFailed { .. } => BookingFollowUp::RefundFailed,
+                _ if entry.is_taken_over => BookingFollowUp::RefundTakenOver,
+                _ => BookingFollowUp::PaidBack,
             });
             let owed = self.owed.get_mut(&entry.refund?)?;
-            owed.is_paid = true;
+            owed.is_paid = entry.cause == Cause::Refunded;
             owed.is_taken_over = entry.is_taken_over;
             return Some(());
         }

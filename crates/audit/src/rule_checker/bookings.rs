@@ -93,12 +93,21 @@ impl Keyed for Booking {
 }
 
 #[derive(Debug)]
-pub(super) struct UnpaidRefund {
+pub(super) struct Refund {
     /// The index of the ticket that the refund belongs to.
     pub(super) owner: u32,
     /// The hash of the payment reference.
     pub(super) payment: u64,
     pub(super) is_owed_at_venue: bool,
+    /// `None` while the refund is due.
+    pub(super) payer: Option<ActorKind>,
+    pub(super) has_failed: bool,
+}
+
+impl Refund {
+    pub(super) fn due(owner: u32, payment: u64, is_owed_at_venue: bool) -> Self {
+        Self { owner, payment, is_owed_at_venue, payer: None, has_failed: false }
+    }
 }
 
 #[derive(Debug, Default)]
@@ -112,7 +121,7 @@ pub(super) struct Bookings {
     references: HashSet<BookingReference>,
     /// Payments that booked nothing, as the hold's index and the hash of the payment reference.
     pub(super) refused_payments: HashSet<(u32, u64)>,
-    pub(super) unpaid_refunds: HashMap<RefundId, UnpaidRefund>,
+    pub(super) refunds: HashMap<RefundId, Refund>,
 }
 
 impl Bookings {
@@ -327,7 +336,7 @@ impl SaleState {
 
         if !event.unpaid && has_credit.is_none() {
             let refund = RefundId { booking: event.booking, seats_left: saturating_u32(remaining.len()) };
-            self.bookings.unpaid_refunds.insert(refund, UnpaidRefund { owner, payment, is_owed_at_venue });
+            self.bookings.refunds.insert(refund, Refund::due(owner, payment, is_owed_at_venue));
         }
         if remaining.is_empty() {
             self.bookings.pending_cancellations.remove(&event.booking);

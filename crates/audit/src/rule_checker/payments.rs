@@ -3,7 +3,8 @@
 use std::hash::BuildHasher;
 
 use usher_events::event::{
-    BookingConfirmed, PaymentEnded, PaymentStarted, RefundDue, RefundPaid, RefundReason, TicketState,
+    BookingConfirmed, PaymentEnded, PaymentStarted, RefundDue, RefundFailed, RefundPaid, RefundReason,
+    TicketState,
 };
 use usher_events::ids::{PaymentReference, RefundId, SeatId, Ticket};
 use usher_events::policy::Payment;
@@ -12,7 +13,7 @@ use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
 
 use super::ViolationKind;
-use super::bookings::UnpaidRefund;
+use super::bookings::Refund;
 use super::check::{ActorKind, EventCheck, saturating_u32};
 use super::fares::RepricingCause;
 use super::holds::{Hold, SlowPayments};
@@ -329,9 +330,7 @@ impl SaleState {
 
         let refund = RefundId { booking: event.booking, seats_left: 0 };
         let is_owed_at_venue = hold.owner == BOX_OFFICE_INDEX;
-        self.bookings
-            .unpaid_refunds
-            .insert(refund, UnpaidRefund { owner: hold.owner, payment, is_owed_at_venue });
+        self.bookings.refunds.insert(refund, Refund::due(hold.owner, payment, is_owed_at_venue));
         self.bookings.refused_payments.insert((at, payment));
         Some(())
     }
@@ -393,7 +392,7 @@ impl SaleState {
 
     pub(super) fn on_refund_paid(&mut self, check: &mut EventCheck<'_>, event: &RefundPaid) -> Option<()> {
         check.require_actor(&ActorKind::sellers_for(&event.ticket));
-        let owed = self.bookings.unpaid_refunds.remove(&event.refund);
+        let owed = self.bookings.refunds.get_mut(&event.refund).filter(|refund| refund.payer.is_none());
         let owed = check.require_some(owed, "a refund that is owed and was not paid before")?;
         self.tickets.require_owner(check, owed.owner, &event.ticket);
         check.require(
@@ -406,7 +405,31 @@ impl SaleState {
             let is_by_staff = check.actor_kind == ActorKind::Operator;
             check.require(is_by_staff || !owed.is_owed_at_venue, "staff to repay a payment at the venue");
             check.expect_field("taken_over", &event.taken_over, &(is_by_staff && !owed.is_owed_at_venue));
+            check.require(is_by_staff || !owed.has_failed, "staff to repay a refund that has failed");
         }
+        owed.payer = Some(check.actor_kind);
+        Some(())
+    }
+
+    pub(super) fn on_refund_failed(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &RefundFailed,
+    ) -> Option<()> {
+        check.require_actor(&[ActorKind::Merchant, ActorKind::Channel(event.ticket)]);
+        let refund = self.bookings.refunds.get_mut(&event.refund).filter(|refund| !refund.has_failed);
+        let refund = check.require_some(refund, "a refund that has not failed before")?;
+        self.tickets.require_owner(check, refund.owner, &event.ticket);
+        check.require(
+            self.payment_hasher.hash_one(&event.payment_reference) == refund.payment,
+            "the reference of its payment",
+        );
+
+        let payer = refund.payer.take();
+        check.expect_field("was_paid", &event.was_paid, &payer.is_some());
+        let is_own = payer.map_or(!refund.is_owed_at_venue, |payer| payer == check.actor_kind);
+        check.require(is_own, "a refund that its sender has paid or has to pay");
+        refund.has_failed = true;
         Some(())
     }
 }

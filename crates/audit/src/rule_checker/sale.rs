@@ -152,6 +152,7 @@ impl SaleState {
             },
             Event::RefundDue(event) => self.on_refund_due(check, event)?,
             Event::RefundPaid(event) => self.on_refund_paid(check, event)?,
+            Event::RefundFailed(event) => self.on_refund_failed(check, event)?,
             Event::BookingPaid(event) => self.on_booking_paid(check, event)?,
             Event::BookingCancelled(event) => match &event.exchanged_for {
                 None => self.on_booking_cancelled(check, event)?,

@@ -124,6 +124,9 @@ impl LedgerDetails {
             Cause::Refunded => {
                 self.refund_paid_at.insert(entry.refund?, when.at);
             }
+            Cause::RefundFailed { .. } => {
+                self.refund_paid_at.remove(&entry.refund?);
+            }
             Cause::CheckedIn(scan) => {
                 let next = self.door_numbers.len() + 1;
                 let check_in = CheckIn {

@@ -266,6 +266,9 @@ impl LocalizedExplainer<'_> {
                     ("BookingPaid", say!(language, "why-paid", actor = actor, amount = amount))
                 }
                 BookingFollowUp::PaidBack => ("RefundPaid", say!(language, "why-refund-paid", actor = actor)),
+                BookingFollowUp::RefundFailed => {
+                    ("RefundFailed", say!(language, "why-refund-failed", actor = actor))
+                }
                 BookingFollowUp::RefundTakenOver => {
                     ("RefundPaid", say!(language, "why-refund-taken-over", actor = actor))
                 }

@@ -66,3 +66,24 @@ fn refusing_a_payment_because_a_swap_raised_the_price_is_a_violation_before_0_10
     let before = violation("0.9.0");
     assert!(before.contains("other-seats, which did not apply"), "{before}");
 }
+
+#[test]
+fn after_a_refund_has_failed_only_staff_may_pay_it() {
+    let (mut sale, visitor) = sale_by("0.10.0");
+    let hold = sale.hold(visitor, "A1");
+    let booking = sale.pay(hold, "p-1");
+    sale.submit(staff(), Command::Cancel { booking, seat: None, as_visitor: false });
+    let refund = RefundId { booking, seats_left: 0 };
+    let by_shop = sale.submit(shop(), Command::PayBack { refund, take_over: false });
+    sale.submit(shop(), Command::FailRefund { refund });
+    sale.submit(staff(), Command::PayBack { refund, take_over: true });
+    assert_eq!(violated_rules(&sale.log).1, "");
+
+    let record = &mut sale.log.last_mut().unwrap().record;
+    record.value = encode(&by_shop).unwrap().into();
+    record.headers.actor = shop().header();
+    sale.rechain();
+
+    let violation = violated_rules(&sale.log).1;
+    assert!(violation.contains("staff to repay a refund that has failed"), "{violation}");
+}

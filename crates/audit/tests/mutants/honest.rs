@@ -361,6 +361,7 @@ impl HistoryGenerator {
             }
             15 => Command::UndoCheckIn { check_in: pick_recent(&mut self.rng, &self.check_ins)? },
             16 => Command::ReplaceCode { booking },
+            17 => Command::FailRefund { refund: pick_recent(&mut self.rng, &self.refunds)? },
             _ => Command::PayBack {
                 refund: pick_recent(&mut self.rng, &self.refunds)?,
                 take_over: self.rng.random_bool(0.8),

@@ -411,6 +411,7 @@ impl Oracle {
             Event::CheckInUndone(e) => vec![C::UndoCheckIn { check_in: e.check_in }],
             Event::CodeReplaced(e) => vec![C::ReplaceCode { booking: e.booking }],
             Event::RefundPaid(e) => vec![C::PayBack { refund: e.refund, take_over: e.taken_over }],
+            Event::RefundFailed(e) => vec![C::FailRefund { refund: e.refund }],
             Event::WriterClaimed(_) | Event::WriterAlive(_) | Event::KeysChanged(_) => Vec::new(),
         }
     }

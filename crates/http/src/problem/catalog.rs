@@ -268,7 +268,7 @@ problem_types! {
         remedy: "Settle `difference` with the guest, and send it.",
         fields: {"difference": {"amount": -3000, "currency": "KRW"}};
     RepaidElsewhere = CONFLICT "repaid-elsewhere" "The refund is not yours to pay",
-        cause: "Whoever took the money repays it: the shop if `payment_place` is `online`, and otherwise staff.",
+        cause: "Whoever took the money repays it: the shop if `payment_place` is `online`, and otherwise staff. It is also `venue` once the shop has reported the refund as failed.",
         remedy: "Leave the refund to them. If the shop cannot pay it, staff can send `take_over=true`.",
         fields: {"payment_place": "online"};
     AlreadyRepaid = CONFLICT "already-repaid" "Somebody else has paid the refund",

@@ -140,6 +140,7 @@ impl Command {
             Self::UndoCheckIn { check_in } => ("undo-check-in", Digest, CheckIn(*check_in)),
             Self::ReplaceCode { booking } => ("replace-code", Key, Booking(*booking)),
             Self::PayBack { refund, .. } => ("pay-back", Digest, Refund(*refund)),
+            Self::FailRefund { refund } => ("fail-refund", Digest, Refund(*refund)),
 
             Self::CloseLobby { .. } => ("close-lobby", Digest, Opening),
             Self::HoldDraw(_) => ("draw", Digest, Opening),

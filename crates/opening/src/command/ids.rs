@@ -76,6 +76,7 @@ impl Command {
                 | HoldReleased(_)
                 | PaymentEnded(_)
                 | RefundPaid(_)
+                | RefundFailed(_)
                 | RefusalsCounted(_)
         ) && !matches!(event, SeatsUnblocked(unblocked) if !unblocked.by_hand)
             && !matches!(event, SeatsBlocked(blocked) if blocked.until.is_some())

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use hashbrown::HashMap;
 use serde::{Deserialize, Serialize};
-use usher_events::event::{BookingCancelled, BookingConfirmed, RefundDue, RefundPaid, RefundReason};
+use usher_events::event::{
+    BookingCancelled, BookingConfirmed, RefundDue, RefundFailed, RefundPaid, RefundReason,
+};
 use usher_events::ids::{Actor, ActorHeader, BookingId, HoldId, PaymentReference, RefundId, Ticket};
 use usher_events::ledger::refund_cause;
 use usher_events::plan::Money;
@@ -43,6 +45,9 @@ struct Refund {
     /// Where the payment was made, which says who repays it.
     place: PaymentPlace,
     paid: Option<(Timestamp, Repayer)>,
+    /// Whether the shop's attempt has failed. Only staff can pay the refund then, so a delayed report of that attempt
+    /// cannot be mistaken for a second one.
+    has_failed: bool,
 }
 
 /// Who pays a refund. All merchant keys are one shop, which may replace its key between two attempts.
@@ -85,8 +90,25 @@ impl Settlements {
             .map(|((hold, _), _)| *hold)
     }
 
+    /// Returns a refund that nobody else has paid, and who `actor` is to it. A channel sees only its own refunds.
+    fn refund_for(&self, actor: &Actor, refund: RefundId) -> Result<(Refund, Repayer), Refusal> {
+        let found = self.refunds.get(&refund).ok_or(Refusal::UnknownRefund)?;
+        if matches!(actor, Actor::Channel(own) if *own != found.ticket) {
+            return Err(Refusal::UnknownRefund);
+        }
+
+        let repayer =
+            Repayer::new(ActorHeader::parse(&actor.header()).staff_key(), matches!(actor, Actor::Channel(_)));
+        match &found.paid {
+            Some((paid_at, first)) if *first != repayer => {
+                Err(Refusal::AlreadyRepaid { paid_at: *paid_at, by_staff: first.is_staff() })
+            }
+            _ => Ok((found.clone(), repayer)),
+        }
+    }
+
     /// Records that a refund was paid. Whoever took the money repays it, unless staff `take_over` from the shop. Only its
-    /// payer can repeat the report, so that a second payer learns of the first. A channel sees only its own refunds.
+    /// payer can repeat the report, so that a second payer learns of the first.
     pub(crate) fn record_refund_paid(
         &self,
         now: Timestamp,
@@ -94,28 +116,46 @@ impl Settlements {
         refund: RefundId,
         take_over: bool,
     ) -> Result<Decision, Refusal> {
-        let Refund { ticket, payment_reference, place, paid } =
-            self.refunds.get(&refund).ok_or(Refusal::UnknownRefund)?.clone();
-        if matches!(actor, Actor::Channel(own) if *own != ticket) {
-            return Err(Refusal::UnknownRefund);
-        }
-
-        let repayer =
-            Repayer::new(ActorHeader::parse(&actor.header()).staff_key(), matches!(actor, Actor::Channel(_)));
-        match paid {
-            Some((_, first)) if first == repayer => return Ok(Decision::Repeated),
-            Some((paid_at, first)) => {
-                return Err(Refusal::AlreadyRepaid { paid_at, by_staff: first.is_staff() });
-            }
-            None => {}
+        let (Refund { ticket, payment_reference, place, paid, has_failed }, repayer) =
+            self.refund_for(actor, refund)?;
+        if paid.is_some() {
+            return Ok(Decision::Repeated);
         }
 
         let taken_over = match (place, repayer.is_staff()) {
+            (_, false) if has_failed => {
+                return Err(Refusal::RepaidElsewhere { payment_place: PaymentPlace::Venue });
+            }
             (PaymentPlace::Online, false) | (PaymentPlace::Venue, true) => false,
             (PaymentPlace::Online, true) if take_over => true,
             _ => return Err(Refusal::RepaidElsewhere { payment_place: place }),
         };
         Ok(Decision::Accepted(RefundPaid { at: now, refund, ticket, payment_reference, taken_over }.into()))
+    }
+
+    /// Records that the shop's or a channel's refund has failed. That also works while it is still due, because the
+    /// report of its payment may be delayed.
+    pub(crate) fn record_refund_failed(
+        &self,
+        now: Timestamp,
+        actor: &Actor,
+        refund: RefundId,
+    ) -> Result<Decision, Refusal> {
+        let (Refund { ticket, payment_reference, place, paid, has_failed }, repayer) =
+            self.refund_for(actor, refund)?;
+        if repayer.is_staff() {
+            return Err(Refusal::RepaidElsewhere { payment_place: place });
+        }
+        if has_failed {
+            return Ok(Decision::Repeated);
+        }
+
+        // Releases before 0.10.0 let the shop repay a payment at the venue, and that can fail too.
+        let was_paid = paid.is_some();
+        if place == PaymentPlace::Venue && !was_paid {
+            return Err(Refusal::RepaidElsewhere { payment_place: place });
+        }
+        Ok(Decision::Accepted(RefundFailed { at: now, refund, ticket, payment_reference, was_paid }.into()))
     }
 
     /// The booking or refund that a payment led to. It has the booking id of the payment's first report.
@@ -175,7 +215,7 @@ impl Settlements {
         place: PaymentPlace,
     ) {
         let payment_reference = payment_reference.clone();
-        self.refunds.insert(id, Refund { ticket, payment_reference, place, paid: None });
+        self.refunds.insert(id, Refund { ticket, payment_reference, place, paid: None, has_failed: false });
     }
 
     pub(crate) fn apply_refund_paid(
@@ -185,6 +225,13 @@ impl Settlements {
     ) -> Result<(), ApplyError> {
         let refund = self.refunds.get_mut(&event.refund).ok_or(ApplyError::Booking(event.refund.booking))?;
         refund.paid = Some((event.at, repayer));
+        Ok(())
+    }
+
+    pub(crate) fn apply_refund_failed(&mut self, event: &RefundFailed) -> Result<(), ApplyError> {
+        let refund = self.refunds.get_mut(&event.refund).ok_or(ApplyError::Booking(event.refund.booking))?;
+        refund.paid = None;
+        refund.has_failed = true;
         Ok(())
     }
 }

@@ -86,3 +86,53 @@ fn the_shop_and_a_kiosk_cannot_both_repay_the_kiosks_sale() {
             .then_refused(Refusal::AlreadyRepaid { paid_at: sale.now, by_staff: false });
     }
 }
+
+fn fail_refund() -> Command {
+    Command::FailRefund { refund: RefundId { booking: booking_id(1), seats_left: 0 } }
+}
+
+const LEFT_TO_STAFF: Refusal = Refusal::RepaidElsewhere { payment_place: PaymentPlace::Venue };
+
+#[test]
+fn a_refund_that_fails_after_it_was_paid_is_repaid_once_by_staff() {
+    let mut sale = refund_due(ANN, shop());
+    sale.execute_as(shop(), pay_back(false));
+    assert!(matches!(sale.execute_as(shop(), fail_refund()), Event::RefundFailed(failed) if failed.was_paid));
+
+    sale.when_by(shop(), fail_refund()).then_repeated();
+    sale.when_by(shop(), pay_back(false)).then_refused(LEFT_TO_STAFF);
+    sale.execute_as(till("till-1"), pay_back(true));
+
+    let repaid = Refusal::AlreadyRepaid { paid_at: sale.now, by_staff: true };
+    sale.when_by(shop(), fail_refund()).then_refused(repaid.clone());
+    sale.when_by(till("till-2"), pay_back(true)).then_refused(repaid);
+}
+
+#[test]
+fn a_report_of_payment_that_arrives_after_the_failure_is_refused() {
+    let mut sale = refund_due(ANN, shop());
+    assert!(
+        matches!(sale.execute_as(shop(), fail_refund()), Event::RefundFailed(failed) if !failed.was_paid)
+    );
+
+    sale.when_by(shop(), pay_back(false)).then_refused(LEFT_TO_STAFF);
+    sale.when_by(till("till-1"), pay_back(true)).then_accepted();
+}
+
+#[test]
+fn only_the_shop_or_kiosk_that_paid_a_refund_can_make_it_due_again() {
+    let ticket = Ticket::for_channel("kiosk").unwrap();
+    let mut sale = refund_due(ticket, Actor::Channel(ticket));
+    sale.execute_as(Actor::Channel(ticket), pay_back(false));
+
+    let repaid = Refusal::AlreadyRepaid { paid_at: sale.now, by_staff: false };
+    sale.when_by(shop(), fail_refund()).then_refused(repaid);
+    let other_kiosk = Actor::Channel(Ticket::for_channel("other").unwrap());
+    sale.when_by(other_kiosk, fail_refund()).then_refused(Refusal::UnknownRefund);
+    sale.when_by(Actor::Channel(ticket), fail_refund()).then_accepted();
+
+    let mut at_venue = refund_due(Ticket::HOUSE, till("till-1"));
+    at_venue.when_by(shop(), fail_refund()).then_refused(LEFT_TO_STAFF);
+    at_venue.execute_as(till("till-1"), pay_back(false));
+    at_venue.when_by(till("till-1"), fail_refund()).then_refused(LEFT_TO_STAFF);
+}

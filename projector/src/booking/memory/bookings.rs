@@ -312,7 +312,7 @@ impl Bookings {
             }
             Change::RefundPaid(refund, repayment) => {
                 if let Some(existing) = self.refunds.get_mut(&refund) {
-                    existing.repayment = Some(repayment);
+                    existing.repayment = repayment;
                     existing.changed = offset;
                 }
             }

@@ -81,10 +81,10 @@ pub(super) async fn write_rows(
         let update = sqlx::query(update).bind(opening.as_str()).bind(refund.booking.0);
         update
             .bind(i64::from(refund.seats_left))
-            .bind(repayment.at.0)
+            .bind(repayment.map(|it| it.at.0))
             .bind(to_bigint(*offset))
-            .bind(stored_method(repayment.method))
-            .bind(repayment.is_taken_over)
+            .bind(stored_method(repayment.and_then(|it| it.method)))
+            .bind(repayment.is_some_and(|it| it.is_taken_over))
             .execute(&mut *connection)
             .await?;
     }

@@ -202,6 +202,57 @@ async fn on_random_histories_every_output_equals_the_drawer_and_a_day_that_is_ov
     }
 }
 
+/// Checks every output's till against the drawer, and the export against SQL. Returns the database.
+async fn assert_outputs_match_drawer(cinema: &Cinema) -> PostgresDatabase {
+    let (log, drawer) = (&cinema.sale.log, cinema.drawer());
+    let memory = MemoryBookings::new(1);
+    catch_up(&memory, log).await;
+    let database = database_with(&cinema.sale).await;
+
+    assert_eq!(till_in_view(&memory, opening()).await, drawer, "memory");
+    assert_eq!(till_in_sql(&database).await, drawer, "SQL");
+    assert_eq!(till_in_audit_report(log), drawer, "audit report");
+    database
+}
+
+#[tokio::test]
+async fn cash_that_a_door_took_offline_counts_on_the_day_when_it_was_taken() {
+    let mut cinema = Cinema::new(0);
+    cinema.collect_offline();
+
+    let database = assert_outputs_match_drawer(&cinema).await;
+    let collected = query_json_rows(&database, "SELECT collected_day FROM analytics.booked_seats_v3").await;
+    assert_eq!(collected[0]["collected_day"], cinema.drawer()[0]["day"]);
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn a_failed_refund_returns_to_the_till_and_is_due_until_staff_repay_it() {
+    let mut cinema = Cinema::new(0);
+    let refund = cinema.cancel_with_failing_refund();
+
+    for is_repaid in [false, true] {
+        if is_repaid {
+            cinema.pay_out();
+        }
+        let database = assert_outputs_match_drawer(&cinema).await;
+        let query = format!(
+            "SELECT paid_at IS NOT NULL AS is_paid FROM analytics.refunds_v2 WHERE refund = '{refund}'"
+        );
+        assert_eq!(query_json_rows(&database, &query).await, [json!({"is_paid": is_repaid})]);
+
+        let (memory, postgres) = (MemoryBookings::new(1), PostgresBookings::new(database.pool.clone()));
+        catch_up(&memory, &cinema.sale.log).await;
+        catch_up(&postgres, &cinema.sale.log).await;
+        for view in [&memory as &dyn BookingReader, &postgres] {
+            let filter = RefundFilter { refund: Some(refund), ..RefundFilter::default() };
+            let found = view.refunds(&opening(), 0, &filter, Paging::first(1)).await.unwrap().value.rows;
+            assert_eq!(found[0].repayment.map(|it| it.is_taken_over), is_repaid.then_some(true));
+        }
+        database.remove().await;
+    }
+}
+
 /// `outcomes.rs` compares the export of the same histories with SQL.
 #[tokio::test]
 async fn the_till_in_memory_equals_the_audit_reports_despite_late_payments_and_changes_of_hall() {

@@ -126,6 +126,14 @@ pub(crate) fn staff_events() -> Vec<Event> {
             amount: Money { amount: 9_000, currency: "KRW".to_owned() },
         }
         .into(),
+        RefundFailed {
+            at,
+            refund: RefundId { booking, seats_left: 1 },
+            ticket,
+            payment_reference: parse_payment_reference("pay-1"),
+            was_paid: false,
+        }
+        .into(),
         RefundPaid {
             at,
             refund: RefundId { booking, seats_left: 1 },

@@ -21,7 +21,7 @@ const SHOWING_IDS: [&str; 3] = ["early", "late", "spare"];
 /// The showing title that the last command of every sale sets, so that the last webhook is recognisable.
 pub(super) const FINAL_SHOWING_TITLE: &str = "The end";
 /// The commands that a sale tries, with their relative weights.
-pub(super) const WEIGHTED_COMMANDS: [(&str, u32); 30] = [
+pub(super) const WEIGHTED_COMMANDS: [(&str, u32); 31] = [
     ("hold", 16),
     ("hold best", 3),
     ("hold for the house", 4),
@@ -44,6 +44,7 @@ pub(super) const WEIGHTED_COMMANDS: [(&str, u32); 30] = [
     ("undo check-in", 2),
     ("replace code", 2),
     ("pay refund", 4),
+    ("fail refund", 3),
     ("block", 4),
     ("change prices", 3),
     ("change hall", 3),
@@ -358,7 +359,7 @@ impl RandomSale {
                 self.payments_taken.insert(json_string(&booking["payment_reference"]), amount);
                 Some(Value::Null)
             }
-            "pay refund" => {
+            "pay refund" | "fail refund" => {
                 let (booking, _) = self.bookings.choose(&mut self.rng)?;
                 let of_booking =
                     format!("{}.{}", json_string(&booking["booking"]), booking["seats"].as_array()?.len());
@@ -367,6 +368,11 @@ impl RandomSale {
                     .choose(&mut self.rng)
                     .map(|problem| format!("{}.0", json_string(&problem["booking"])));
                 let refund = of_problem.filter(|_| self.rng.random_bool(0.4)).unwrap_or(of_booking);
+                if command == "fail refund" {
+                    let route = format!("DELETE /refunds/{refund}/payment");
+                    return self.send(MERCHANT_KEY, &route, Value::Null).await;
+                }
+
                 // The shop is refused if staff took the money.
                 let route = format!("PUT /refunds/{refund}/payment");
                 match self.send(MERCHANT_KEY, &route, Value::Null).await {

@@ -19,11 +19,12 @@ use super::UnknownReference;
 use super::payloads::Fact;
 use super::payments::VenuePayments;
 use crate::vocabulary::{
-    BookedSeats, BookingContext, BookingDetails, Cancellation, Confirmation, HeldSeats, HoldDeadline, Move,
-    NewHold, PaidRefund, Payload, Refund, SaleContext, Time, UnbookedPayment, VenuePayment,
+    BookedSeats, BookingContext, BookingDetails, Cancellation, Confirmation, FailedRefund, HeldSeats,
+    HoldDeadline, Move, NewHold, PaidRefund, Payload, Refund, SaleContext, Time, UnbookedPayment,
+    VenuePayment,
 };
 
-/// One opening's halls, holds, payments and unpaid refunds.
+/// One opening's halls, holds, payments and refunds.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct Sales {
     halls: HashMap<PlanName, NamedHall>,
@@ -31,7 +32,8 @@ pub(super) struct Sales {
     showings: HashMap<ShowingId, ShowingState>,
     /// All holds, including those that have ended, because a late payment for one can arrive at any time.
     holds: HashMap<HoldId, Hold>,
-    due_refunds: HashMap<RefundId, DueRefund>,
+    /// All refunds, because a paid one can still fail.
+    refunds: HashMap<RefundId, DueRefund>,
     venue_payments: VenuePayments,
 }
 
@@ -166,10 +168,12 @@ impl Sales {
                 Payload::CodeReplaced(self.booking_context(entry, known(entry.showing, "showing")?)?)
             }
             Cause::Unbooked(reason) => Payload::RefundDue(self.refuse_payment(entry, reason)?),
-            Cause::Refunded => {
-                let due = known(entry.refund.and_then(|refund| self.due_refunds.remove(&refund)), "refund")?;
-                let refund = self.refund(entry, due)?;
-                Payload::RefundPaid(PaidRefund { refund, taken_over: entry.is_taken_over })
+            Cause::Refunded => Payload::RefundPaid(PaidRefund {
+                refund: self.known_refund(entry)?,
+                taken_over: entry.is_taken_over,
+            }),
+            Cause::RefundFailed { was_paid } => {
+                Payload::RefundFailed(FailedRefund { refund: self.known_refund(entry)?, was_paid })
             }
             // The old booking stays valid until an exchange across openings has finished.
             Cause::ExchangeStarted(_) | Cause::ExchangeUndone => return Ok(None),
@@ -205,7 +209,7 @@ impl Sales {
                 amount: freed_amount,
             };
             (cause, amount) = (Some(due.cause.clone()), due.amount.clone());
-            self.due_refunds.insert(refund, due);
+            self.refunds.insert(refund, due);
         }
         let freed = entry.seats.to_vec();
         let remaining = entry.remaining.to_vec();
@@ -224,7 +228,7 @@ impl Sales {
             seats,
         };
         let refund = self.refund(entry, due.clone())?;
-        self.due_refunds.insert(refund.refund, due);
+        self.refunds.insert(refund.refund, due);
         Ok(UnbookedPayment { refund, hold: id, reason, places })
     }
 
@@ -251,6 +255,11 @@ impl Sales {
         let total = hall.total(entry.remaining, entry.fares);
         let payment = self.venue_payments.status(entry, total.as_ref());
         Ok((BookedSeats { booking, seats: entry.remaining.to_vec(), places, total, payment }, amount))
+    }
+
+    fn known_refund(&self, entry: &Entry<'_>) -> Found<Refund> {
+        let due = known(entry.refund.and_then(|refund| self.refunds.get(&refund)), "refund")?;
+        self.refund(entry, due.clone())
     }
 
     fn refund(&self, entry: &Entry<'_>, due: DueRefund) -> Found<Refund> {

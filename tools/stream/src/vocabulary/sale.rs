@@ -167,6 +167,14 @@ pub struct PaidRefund {
 }
 
 #[derive(Debug, Serialize, ToSchema)]
+pub struct FailedRefund {
+    #[serde(flatten)]
+    pub refund: Refund,
+    /// Whether the refund had been marked as paid.
+    pub was_paid: bool,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
 pub struct UnbookedPayment {
     #[serde(flatten)]
     pub refund: Refund,

@@ -118,3 +118,20 @@ fn a_paid_refund_says_whether_staff_took_it_over() {
         assert_eq!(data_of(&translate(&sale.log), "refund.paid")[0]["taken_over"], taken_over);
     }
 }
+
+#[test]
+fn a_refund_that_fails_and_is_then_paid_by_staff_keeps_its_amount() {
+    let (mut sale, booking) = sale_with_booking(true);
+    sale.submit(shop(), Command::Cancel { booking, seat: None, as_visitor: false });
+    let refund = RefundId { booking, seats_left: 0 };
+
+    sale.submit(shop(), Command::PayBack { refund, take_over: false });
+    sale.submit(shop(), Command::FailRefund { refund });
+    sale.submit(staff(), Command::PayBack { refund, take_over: true });
+
+    let events = translate(&sale.log);
+    let paid = data_of(&events, "refund.paid");
+    let failed = data_of(&events, "refund.failed")[0];
+    assert_eq!(failed["was_paid"], true);
+    assert_eq!([&failed["amount"], &paid[1]["amount"]], [&paid[0]["amount"]; 2]);
+}

@@ -153,6 +153,7 @@ impl History {
             | Event::ExchangeStarted(_)
             | Event::ExchangeUndone(_)
             | Event::RefundDue(_)
+            | Event::RefundFailed(_)
             | Event::RefundPaid(_) => entries.iter().flat_map(|entry| self.entry_effects(entry)).collect(),
             // Kept seats pass through a hold in the ledger, but nobody held them.
             Event::BookingExchanged(_) => {
@@ -282,6 +283,7 @@ impl History {
             Cause::PaymentStarted
             | Cause::PaymentEnded
             | Cause::Refunded
+            | Cause::RefundFailed { .. }
             | Cause::CheckedIn(_)
             | Cause::ExchangeStarted(_)
             | Cause::ExchangeUndone => {

@@ -31,6 +31,7 @@ pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
             staff || shop || channel || matches!(actor, Actor::Visitor(own) if is(own))
         }
         EndPayment { .. } | PayBack { .. } | ReplaceCode { .. } => staff || shop || channel,
+        FailRefund { .. } => shop || channel,
         // The API verifies the randomness beacon's signature, so only the real value is accepted.
         BringBeacon { beacon, .. } => (staff || timer) && *beacon == venue::beacon_round(),
         CloseLobby { .. } | HoldDraw(_) | Open | AdmitNext | ExpireAdmissions | EndVisits | ExpireHolds => {

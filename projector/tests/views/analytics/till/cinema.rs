@@ -58,6 +58,7 @@ pub(crate) struct Cinema {
     payments: usize,
     purchases: Vec<Purchase>,
     owed: Vec<(RefundId, u64)>,
+    failed: Vec<RefundId>,
     free_seats: Vec<SeatId>,
     seat_price: u64,
     venue: usize,
@@ -90,6 +91,7 @@ impl Cinema {
             payments: 0,
             purchases: Vec::new(),
             owed: Vec::new(),
+            failed: Vec::new(),
             free_seats: seats("A1 A2 A3 A4 A5"),
             seat_price: 11_000,
             venue: 0,
@@ -243,6 +245,25 @@ impl Cinema {
         self.count(booking, "venue", total, 0);
     }
 
+    /// Sells a seat to pay at the venue. A door takes the cash, and uploads the payment two days later.
+    pub(super) fn collect_offline(&mut self) {
+        self.sell(Seller::Visitor, 1);
+        let booking = self.purchases.last().unwrap().booking;
+        self.wait(86_400);
+        let taken_at = self.sale.now;
+        self.wait(2 * 86_400);
+        self.sale.pay_at_venue(booking, self.seat_price);
+
+        let stated =
+            Metadata::from_members([("method", "cash"), ("taken_at", taken_at.to_rfc3339().as_str())]);
+        let record = &mut self.sale.log.last_mut().unwrap().record;
+        record.value = described_value(record.event().unwrap(), &stated).unwrap();
+        self.sale.rechain();
+
+        let (venue, _, hours) = VENUES[self.venue];
+        self.drawer.entry((day_at(taken_at, hours), venue, "venue")).or_default()[0][0] += self.seat_price;
+    }
+
     fn cancel(&mut self, count: usize) {
         if self.purchases.is_empty() {
             return;
@@ -305,14 +326,39 @@ impl Cinema {
     }
 
     /// Staff repay the payments at the venue, and take over half of the others.
-    fn pay_out(&mut self) {
+    pub(super) fn pay_out(&mut self) {
         let Some((refund, won)) = self.owed.pop() else { return };
         let is_online = self.refund_places[&refund.to_string()] == "online";
-        let take_over = is_online && self.rng.random();
+        let take_over = is_online && (self.failed.contains(&refund) || self.rng.random());
         let (payer, place) = if is_online && !take_over { (shop(), "online") } else { (staff(), "venue") };
 
         self.sale.submit(payer, Command::PayBack { refund, take_over });
         self.count(refund, place, 0, won);
+
+        if place == "online" && self.rng.random() {
+            self.fail(refund, won);
+        }
+    }
+
+    /// The shop's refund comes back a day later, and then waits for staff.
+    fn fail(&mut self, refund: RefundId, won: u64) {
+        self.wait(86_400);
+        self.sale.submit(shop(), Command::FailRefund { refund });
+        self.count(refund, "online", won, 0);
+        self.failed.push(refund);
+        self.owed.push((refund, won));
+    }
+
+    /// Cancels a sale of the shop, whose refund fails after it was marked as paid. Returns the refund.
+    pub(super) fn cancel_with_failing_refund(&mut self) -> RefundId {
+        self.sell(Seller::Shop, 1);
+        self.cancel(1);
+        let (refund, won) = self.owed.pop().unwrap();
+        self.sale.submit(shop(), Command::PayBack { refund, take_over: false });
+        self.count(refund, "online", 0, won);
+
+        self.fail(refund, won);
+        refund
     }
 
     fn move_booking(&mut self) {
