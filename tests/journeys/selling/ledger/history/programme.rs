@@ -12,7 +12,7 @@ pub(super) const ADDED_SHOWING: &str = "added";
 
 /// The start of one of the hall's slots, which do not overlap.
 pub(super) fn slot_start(slot: usize) -> String {
-    Timestamp::now().plus_s(86_400 + 10_800 * u32::try_from(slot).unwrap()).to_rfc3339()
+    Timestamp::now().plus_s(86_400 + 14_400 * u32::try_from(slot).unwrap()).to_rfc3339()
 }
 
 impl RandomSale {
