@@ -33,7 +33,9 @@ mod threads;
 pub use config::{LogLocation, WriterConfig, WriterRules};
 pub use give_way::{GiveWay, Surroundings, Trouble};
 pub(crate) use hall_checks::{AskFailure, RemoteAsker};
-pub use hall_checks::{HallAnswer, HallClearance, HallQuestion, ReservationId, ReservedCommand, StatingStaff};
+pub use hall_checks::{
+    HallAnswer, HallClearance, HallQuestion, ReservationId, ReservedCommand, StatingStaff,
+};
 pub use keys::LoggedKeys;
 pub use mailbox::{Overloaded, Owner, Writers};
 pub use partition::{

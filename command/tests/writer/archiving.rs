@@ -170,7 +170,8 @@ fn an_overdue_timer_does_not_bring_a_wrong_time_into_a_closed_opening() {
 
         let corrected = restart_at(&mut cluster, wrong, at(600));
         cluster.send_ok(corrected, set_message_command("The clock was wrong"));
-        assert_eq!(cluster.partition(corrected).state().openings[&opening()].last_at, cluster.now);
+        let last_at = cluster.partition(corrected).state().openings[&opening()].last_at;
+        assert_eq!(last_at, cluster.now);
     }
 }
 

@@ -225,7 +225,7 @@ fn duplicate_showings_text(
     }
     let seats = count_with_noun(double_bookings.len(), "seat was", "seats were");
     let mut text = format!("  BROKEN  {shared}; {seats} booked twice\n");
-    for DoubleBooking { seat, since, showings: [first, second] } in
+    for DoubleBooking { seat, since, showings: [first, second], .. } in
         double_bookings.iter().take(MAX_EXAMPLES_PER_RULE)
     {
         let seat = isolate(seat);
