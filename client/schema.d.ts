@@ -893,7 +893,12 @@ export interface paths {
          */
         put: operations["pay_back"];
         post?: never;
-        delete?: never;
+        /**
+         * Report that a refund has failed for good.
+         * @description The refund is due again, even if you have marked it as paid. Only staff can repay it from then on, by taking it
+         *     over. The request is safe to repeat.
+         */
+        delete: operations["mark_refund_failed"];
         options?: never;
         head?: never;
         patch?: never;
@@ -1703,7 +1708,7 @@ export interface paths {
         /**
          * Get the money taken and paid out on each business day.
          * @description It covers every opening and venue that the key may read, including closed openings, but no rehearsal. A day that is
-         *     over never changes. An opening's report has its own share.
+         *     over changes only when an offline door uploads its payments. An opening's report has its own share.
          */
         get: operations["till"];
         put?: never;
@@ -1923,6 +1928,23 @@ export interface webhooks {
         put?: never;
         /** A payment could not be booked */
         post: operations["on_refund_due"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "refund.failed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** The shop's refund failed, and is left to staff */
+        post: operations["on_refund_failed"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2324,7 +2346,7 @@ export interface components {
             late: boolean;
             /**
              * Format: date-time
-             * @description When staff recorded the payment at the venue. Omitted if they have not.
+             * @description When staff took the payment at the venue. Omitted if they have not.
              * @example 2026-03-02T09:40:00Z
              */
             paid_at?: string | null;
@@ -4102,7 +4124,7 @@ export interface components {
             late: boolean;
             /**
              * Format: date-time
-             * @description When staff recorded the payment at the venue. Omitted if they have not.
+             * @description When staff took the payment at the venue. Omitted if they have not.
              * @example 2026-03-02T09:40:00Z
              */
             paid_at?: string | null;
@@ -5924,6 +5946,21 @@ export interface components {
         /** @description A webhook whose `type` is `refund.due`. */
         RefundDueEvent: components["schemas"]["WebhookEvent"] & {
             data: components["schemas"]["RefundDueData"];
+        };
+        RefundFailedAnswer: {
+            /** @example 3.1042 */
+            as_of: string;
+        };
+        RefundFailedData: components["schemas"]["AboutBooking"] & {
+            payment_reference: string;
+            /** @description The refund's id. */
+            refund: string;
+            /** @description Whether the refund had been marked as paid. */
+            was_paid: boolean;
+        };
+        /** @description A webhook whose `type` is `refund.failed`. */
+        RefundFailedEvent: components["schemas"]["WebhookEvent"] & {
+            data: components["schemas"]["RefundFailedData"];
         };
         RefundPaidData: components["schemas"]["AboutBooking"] & {
             payment_reference: string;
@@ -8631,8 +8668,8 @@ export interface components {
              */
             payment_place: "online" | "venue" | (string & {});
             /**
-             * @description The payments of that day, including those that were refunded later or booked nothing. Of an exchange, only the
-             *     difference counts.
+             * @description The payments of that day, including those that were refunded later or booked nothing, and paid refunds that
+             *     came back. Of an exchange, only the difference counts.
              */
             taken: components["schemas"]["Price"];
             /**
@@ -11704,6 +11741,8 @@ export interface operations {
                  *     stated. A retry cannot change it
                  */
                 method?: string;
+                /** @description When an offline door took the money, in RFC 3339. The payment counts on that day. Anything but a time between the booking and now counts as not stated */
+                taken_at?: string;
                 /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
@@ -15380,6 +15419,102 @@ export interface operations {
                 };
             };
             /** @description Problem `repaid-elsewhere` with `payment_place`; `already-repaid` with `paid_at` and `by_staff` */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    mark_refund_failed: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                opening: string;
+                /** @description Id from the list of refunds */
+                refund: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Recorded, now or earlier; the refund is due */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RefundFailedAnswer"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` or `unknown-refund` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `already-repaid` with `paid_at` and `by_staff`, if somebody else has paid it; `repaid-elsewhere` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -20346,6 +20481,35 @@ export interface operations {
         requestBody: {
             content: {
                 "application/cloudevents+json": components["schemas"]["RefundDueEvent"];
+            };
+        };
+        responses: {
+            /** @description Delivered. After any other response, usher retries */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_refund_failed: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The event's `id` */
+                "webhook-id": string;
+                /** @description When this attempt was sent, in seconds since the Unix epoch */
+                "webhook-timestamp": string;
+                /** @description Signatures according to Standard Webhooks, separated by spaces */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/cloudevents+json": components["schemas"]["RefundFailedEvent"];
             };
         };
         responses: {
