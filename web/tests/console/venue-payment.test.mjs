@@ -244,7 +244,8 @@ test("an offline door takes payments, records each once, and reports those that 
   await waitForBooking(
     opening,
     paidOffline,
-    ({ paid_at: paidAt, check_ins: entries }) => entries.length === 1 && Date.parse(paidAt) <= Date.parse(entries[0].at),
+    ({ paid_at: paidAt, check_ins: entries }) =>
+      entries.length === 1 && Date.parse(paidAt) <= Date.parse(entries[0].at),
   );
   await waitForBooking(opening, unlisted, ({ due, check_ins: entries }) => due && entries.length === 1);
   assert.deepEqual(await door.locator(".unrecorded b").allTextContents(), [paidTwice.reference, cancelled.reference]);
