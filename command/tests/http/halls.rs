@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use tower::ServiceExt;
 use usher_log::simulated::SimulatedLog;
 
-use crate::http::fixtures::{CONCERT_PATH, hold, opening, schedule, timestamp_from_now};
+use crate::http::fixtures::{CONCERT_PATH, hold, opening, schedule, seating, timestamp_from_now};
 use crate::http::forwarding::{FORWARD_TIMEOUT, instance_at, refusing_address, start_listening_instance};
 use crate::http::instance::{Instance, PARTITION_COUNT, POLLING_WAIT};
 use crate::http::requests::{OPERATOR_KEY, RESTRICTED_OPERATOR_KEY, TestRequest, patch, post, put, test_id};
@@ -224,6 +224,34 @@ async fn a_seat_breaks_and_is_repaired_in_every_opening_of_its_hall_on_any_insta
     }
 }
 
+/// Adds a plan to the opening, and gives its showing that plan.
+async fn switch_plan(instance: &Instance, id: &str, key: u128, name: &str, plan: &Value) {
+    let added = put(format!("/v1/openings/{id}/plans/{name}")).bearer(OPERATOR_KEY).json(plan);
+    instance.send(&added).await.expect_status(201);
+
+    let switch = patch(format!("/v1/openings/{id}/showings/evening")).bearer(OPERATOR_KEY);
+    instance.send(&switch.idempotency_key(100 + key).json(&json!({"plan": name}))).await.expect_status(200);
+}
+
+#[tokio::test]
+async fn an_opening_learns_what_became_of_a_seat_while_its_plan_lacked_it() {
+    let instance = Instance::new().await;
+    let whole = json!({"seating": seating()});
+    let mut without_g7 = whole.clone();
+    without_g7["seating"]["zones"][0]["rows"][0]["seats"].as_array_mut().unwrap().truncate(6);
+    publish_days(&instance, &["w1", "w2"], opening(60)).await;
+
+    switch_plan(&instance, "w2", 1, "reduced", &without_g7).await;
+    instance.send(&state_g7("w1", 1, true)).await.expect_status(200);
+    switch_plan(&instance, "w2", 2, "whole", &whole).await;
+    assert!(!holds_g7(&instance, "w2").await, "the broken seat must be off sale");
+
+    switch_plan(&instance, "w2", 3, "reduced-again", &without_g7).await;
+    instance.send(&state_g7("w1", 2, false)).await.expect_status(200);
+    switch_plan(&instance, "w2", 4, "whole-again", &whole).await;
+    assert!(holds_g7(&instance, "w2").await, "the repaired seat must be on sale");
+}
+
 #[tokio::test]
 async fn a_broken_seat_crosses_neither_a_key_s_limits_nor_those_of_a_rehearsal() {
     let instance = Instance::new().await;
@@ -265,6 +293,7 @@ async fn a_broken_seat_is_not_confirmed_until_every_partition_has_it() {
     assert!(!holds_g7(&owner, "w1").await);
 
     unreachable.assign(&[]);
+    owner.assign(&Vec::from_iter(0..PARTITION_COUNT));
     owner.own_all_partitions().await;
     owner.send(&broken).await.expect_status(200);
     assert!(!holds_g7(&owner, other).await);

@@ -66,7 +66,16 @@ impl Opening {
 
         let moves = self.moves(event);
         let mut periods = Vec::new();
+        let mut new_halls = BTreeSet::new();
         for (hall, change) in self.hall_changes(event) {
+            // The opening has heard nothing about the seats that none of its plans in the hall has.
+            let plans = BTreeSet::from_iter(
+                self.calendar.showings_in(&hall).map(|at| &self.inventory.showing(at).plan),
+            );
+            if change.growing().any(|slot| !plans.contains(&slot.showing.plan)) {
+                new_halls.insert(hall.clone());
+            }
+
             let claimed = change.growing().map(|slot| ClaimedPeriod {
                 period: slot.period.clone(),
                 needs_seats: slot.is_shared() || change.former(slot).is_some_and(Slot::is_shared),
@@ -80,8 +89,6 @@ impl Opening {
         }
 
         let names = event.hall_facts().into_iter().flat_map(|facts| &facts.names);
-        let is_new = |hall: &&HallKey| self.calendar.showings_in(hall).next().is_none();
-        let new_halls = periods.iter().map(|(hall, _)| hall).filter(is_new).cloned().collect();
         HallClaim::new(event.at(), periods, new_halls, names.map(|stated| stated.name_key()).collect())
     }
 

@@ -68,7 +68,9 @@ impl SaleState {
     pub(super) fn on_hall_facts_stated(&mut self, check: &mut EventCheck<'_>, event: &HallFactsStated) {
         let facts = &event.facts;
         check.require(!facts.is_empty(), "at least one fact");
-        if check.actor_kind == ActorKind::Timer && facts.venues().count() == facts.out_of_service.len() {
+        let repairs = facts.in_service.iter().filter(|fact| !fact.unblock_plan).count();
+        let is_about_service = facts.venues().count() == facts.out_of_service.len() + repairs;
+        if check.actor_kind == ActorKind::Timer && is_about_service {
             // Inherited seats come from other openings, so they can only be checked like those that staff state.
             return self.state_hall_facts(check, facts);
         }
@@ -89,7 +91,7 @@ impl SaleState {
     fn check_inherited_names(&self, check: &mut EventCheck<'_>, facts: &HallFacts) {
         check.require(
             facts.venues().count() == facts.names.len(),
-            "only names or only seats out of service, if a timer states them",
+            "only names, or only broken and repaired seats, if a timer states them",
         );
         let keys = Vec::from_iter(facts.names.iter().map(ShownName::id_key));
         check.require(keys.is_sorted_by(|one, next| one < next), "each place once, in order");

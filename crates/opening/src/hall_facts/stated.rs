@@ -71,7 +71,7 @@ impl StatedHalls {
         !self.seats.is_empty()
     }
 
-    pub(super) fn unusable_in(&self, hall: &HallKey) -> &[UnusableSeat] {
+    pub(crate) fn unusable_in(&self, hall: &HallKey) -> &[UnusableSeat] {
         self.seats.get(hall).map_or(&[], |stated| &stated.out_of_service)
     }
 

@@ -18,7 +18,7 @@ pub struct HallClaim {
     at: Timestamp,
     #[serde(with = "crate::as_pairs")]
     periods: BTreeMap<HallKey, Vec<ClaimedPeriod>>,
-    /// The halls in which the opening has no showing yet.
+    /// The halls in which the opening would get its first showing with some plan.
     new_halls: BTreeSet<HallKey>,
     names: BTreeSet<PlaceKey>,
     seats: SeatNews,
@@ -128,7 +128,7 @@ pub struct HallFindings {
     pub names: ShownNames,
     /// The claimed names that are ids of places where they have showings.
     pub names_in_use: BTreeSet<PlaceKey>,
-    /// What staff last stated about the seats of the halls that are new to the claiming opening.
+    /// What staff last stated about the seats of the halls in which the claiming opening gets a new plan.
     pub seats: SeatReports,
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use usher_events::halls::{HallFacts, HallKey, SeatsOutOfService};
+use usher_events::halls::{HallFacts, HallKey, SeatsInService, SeatsOutOfService};
 use usher_events::ids::SeatId;
 use usher_events::time::Timestamp;
 
@@ -53,7 +53,7 @@ impl SeatReports {
 }
 
 impl Opening {
-    /// The command that takes the seats out of service that others have `found` in the halls which are new to this opening.
+    /// The command that breaks and repairs the seats that others have `found` in the halls where this opening has a new plan.
     pub fn seats_to_inherit(&self, found: &HallFindings) -> Option<Command> {
         let mut halls = BTreeMap::<_, Vec<_>>::new();
         for ((hall, seat, label), report) in &found.seats.0 {
@@ -63,17 +63,20 @@ impl Opening {
             halls.entry(hall).and_modify(|reports| reports.push((report, seat, label)));
         }
 
-        let facts = halls.into_iter().flat_map(|(hall, reports)| self.still_out_of_service(hall, reports));
-        let facts = HallFacts { out_of_service: facts.collect(), ..HallFacts::default() };
+        let mut facts = HallFacts::default();
+        for (hall, reports) in halls {
+            self.add_latest_reports(hall, reports, &mut facts);
+        }
         (!facts.is_empty()).then(|| Command::InheritSeats { facts: Box::new(facts) })
     }
 
     /// The plans of different openings may give one seat different ids, so reports are compared within this one's plans.
-    fn still_out_of_service(
+    fn add_latest_reports(
         &self,
         hall: &HallKey,
         mut reports: Vec<(&Report, &SeatId, &String)>,
-    ) -> Vec<SeatsOutOfService> {
+        facts: &mut HallFacts,
+    ) {
         reports.sort_unstable();
         let reported = Vec::from_iter(reports.iter().map(|&(report, seat, label)| UnusableSeat {
             seat: seat.clone(),
@@ -81,26 +84,37 @@ impl Opening {
             reason: report.reason.clone(),
         }));
 
-        let mut facts = Vec::new();
         let showings = self.calendar.showings_in(hall).map(|at| self.inventory.showing(at));
         for (plan, venue) in BTreeMap::from_iter(showings.map(|it| (&it.plan, &it.venue))) {
             let Some(layout) = self.inventory.halls().get(plan) else { continue };
             let mut latest = BTreeMap::new();
             latest.extend(layout.find_all(&reported).map(|(seat, nth)| (seat, reports[nth].0)));
 
+            let unusable = BTreeMap::from_iter(layout.find_all(self.stated.unusable_in(hall)));
             let mut by_reason = BTreeMap::<_, Vec<_>>::new();
-            for (seat, report) in latest.into_iter().filter(|(_, report)| report.is_out_of_service) {
-                by_reason.entry(&report.reason).or_default().push(seat);
+            let mut repaired = Vec::new();
+            for (seat, report) in latest {
+                match (report.is_out_of_service, unusable.contains_key(&seat)) {
+                    (true, false) => by_reason.entry(&report.reason).or_default().push(seat),
+                    (false, true) => repaired.push(seat),
+                    _ => {}
+                }
             }
+
             for (reason, seats) in by_reason {
-                facts.extend(seats.chunks(MAX_MEMBERS).map(|seats| SeatsOutOfService {
+                facts.out_of_service.extend(seats.chunks(MAX_MEMBERS).map(|seats| SeatsOutOfService {
                     plan: plan.clone(),
                     venue: venue.clone(),
                     seats: layout.seat_ids(seats),
                     reason: reason.clone(),
                 }));
             }
+            facts.in_service.extend(repaired.chunks(MAX_MEMBERS).map(|seats| SeatsInService {
+                plan: plan.clone(),
+                venue: venue.clone(),
+                seats: layout.seat_ids(seats),
+                unblock_plan: false,
+            }));
         }
-        facts
     }
 }

@@ -68,7 +68,11 @@ pub(super) fn batch_commands(event: &ShowingsChanged) -> Vec<Command> {
 impl Oracle {
     /// The writer's commands if other openings have just stated `facts`.
     pub(super) fn inherit_commands(&self, facts: &HallFacts) -> impl Iterator<Item = Command> + use<> {
-        let seats = HallFacts { out_of_service: facts.out_of_service.clone(), ..HallFacts::default() };
+        let seats = HallFacts {
+            out_of_service: facts.out_of_service.clone(),
+            in_service: facts.in_service.iter().filter(|fact| !fact.unblock_plan).cloned().collect(),
+            ..HallFacts::default()
+        };
         self.inherit_command(&facts.names)
             .into_iter()
             .chain([Command::InheritSeats { facts: Box::new(seats) }])
