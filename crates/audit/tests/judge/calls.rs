@@ -10,7 +10,7 @@ use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, rec
 
 use crate::channels::sell_through_channel;
 use crate::faults::tamper_event;
-use crate::violated_rules;
+use crate::{valid_history, violated_rules};
 
 const VENUE: &str = "Lumen";
 
@@ -288,4 +288,12 @@ fn a_called_visitor_must_get_five_minutes_to_enter() {
     let enter_by = venue.sale.now.plus_s(299);
     let found = venue.audit_after("VisitorsCalled", |event| event["enter_by"] = json!(enter_by));
     assert_violates(found, Rule::Events, "`enter_by`");
+}
+
+#[test]
+fn views_are_expected_to_show_a_visitor_who_waits_for_a_venue_as_waiting_and_to_count_them_as_away() {
+    let history = valid_history(&SoldOutVenue::with_parties(&[1]).sale.log);
+
+    assert_eq!(history.ticket_state_at(0, u64::MAX), Some(TicketState::Waiting));
+    assert_eq!(history.queue_counts_at(u64::MAX)[&TicketState::Away], 1);
 }
