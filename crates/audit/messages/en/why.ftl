@@ -235,6 +235,7 @@ why-refund-already-booked = The hold had already been booked with another paymen
 why-refund-other-seats = It was for different seats than the hold had.
 why-refund-too-many-seats = The booking would have exceeded the seat limit per person.
 why-paid = { $actor } recorded a payment of { $amount } at the venue.
+why-paid-offline = { $actor } recorded a payment of { $amount } at the venue, and stated that it was taken at { $time }.
 why-refund-paid = { $actor } recorded the refund as paid.
 why-refund-failed = { $actor } reported that the refund had failed, which left it to staff.
 why-refund-taken-over = { $actor } took the refund over from the shop, and paid it at the venue.

@@ -194,6 +194,7 @@ why-refund-already-booked = 이미 다른 결제로 예매가 확정된 뒤였�
 why-refund-other-seats = 선점한 좌석과 다른 좌석에 대한 결제였습니다.
 why-refund-too-many-seats = 예매하면 1인당 좌석 한도를 넘는 상황이었습니다.
 why-paid = { $actor }가 현장 결제({ $amount })를 기록했습니다.
+why-paid-offline = { $actor }가 현장 결제({ $amount })를 기록했으며, 받은 시각은 { $time }입니다.
 why-refund-paid = { $actor }가 환불 완료로 기록했습니다.
 why-refund-failed = { $actor }가 환불 실패를 보고해, 직원이 환불하게 되었습니다.
 why-refund-taken-over = { $actor }가 판매처 대신 현장에서 환불했습니다.

@@ -263,7 +263,16 @@ impl LocalizedExplainer<'_> {
                 }
                 BookingFollowUp::Paid(paid) => {
                     let amount = language.format_money(&paid.currency, paid.amount);
-                    ("BookingPaid", say!(language, "why-paid", actor = actor, amount = amount))
+                    let taken_at =
+                        self.history.sales.booking(&booking).map(|it| self.history.sales.paid_at(it));
+                    let says = match taken_at.filter(|at| *at != when.at) {
+                        Some(at) => {
+                            let time = self.format_time(at, when.at);
+                            say!(language, "why-paid-offline", actor = actor, amount = amount, time = time)
+                        }
+                        None => say!(language, "why-paid", actor = actor, amount = amount),
+                    };
+                    ("BookingPaid", says)
                 }
                 BookingFollowUp::PaidBack => ("RefundPaid", say!(language, "why-refund-paid", actor = actor)),
                 BookingFollowUp::RefundFailed => {

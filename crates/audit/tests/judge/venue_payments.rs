@@ -37,6 +37,19 @@ fn the_explanation_says_who_recorded_a_payment_and_its_amount() {
 }
 
 #[test]
+fn the_explanation_says_when_an_offline_door_took_a_payment() {
+    let mut log = pay_at_venue_sale().0.log;
+    let is_payment = |stored: &&mut StoredRecord| stored.record.event().unwrap().kind() == "BookingPaid";
+    let record = &mut log.iter_mut().find(is_payment).unwrap().record;
+    let metadata = br#","metadata":{"taken_at":"2026-12-14T03:04:05Z"}}"#;
+    record.value = [&record.value[..record.value.len() - 1], metadata].concat().into();
+    rechain(&mut log);
+
+    let [english, _] = explain_ticket(&log, &Ticket::from_secret(&[1; 32]));
+    assert_contains_all(&english, &["stated that it was taken at", ":04:05"]);
+}
+
+#[test]
 fn the_report_counts_only_the_money_that_was_collected() {
     let [english, _] = reports(&pay_at_venue_sale().0.log);
     for (label, amount) in [("Reported", "22,000"), ("sales channels", "11,000"), ("Refunds due", "11,000")] {
