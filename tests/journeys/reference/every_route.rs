@@ -9,12 +9,14 @@ use super::items;
 use crate::selling::embedded::environment;
 use crate::support::machine;
 
+const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
 const OTHER_ORIGIN: &str = "https://elsewhere.example";
 const ALLOWED_ORIGIN: &str = "https://cinema.example";
 
 async fn start_serve(dir: &tempfile::TempDir) -> Process {
     let mut settings = environment(dir);
     settings.push(("USHER_HTTP__ALLOWED_ORIGINS".to_owned(), format!(r#"["{ALLOWED_ORIGIN}"]"#)));
+    settings.push(("USHER_AUTH__MERCHANT_KEY".to_owned(), MERCHANT_KEY.to_owned()));
     let usher = Process::start(&["serve"], &settings);
     usher.ready().await;
     usher
@@ -50,12 +52,16 @@ async fn every_route_reports_an_unknown_opening_as_unknown() {
             continue;
         }
         let method: Method = method.to_uppercase().parse().unwrap();
-        let is_for_staff = operation["security"].to_string().contains("operator");
-        let mut request = request(&usher, method.clone(), path, &visitor).bearer_auth(if is_for_staff {
+        let security = operation["security"].to_string();
+        let is_for_staff = security.contains("operator");
+        let key = if is_for_staff {
             OPERATOR_KEY
+        } else if security.contains("merchant") && !security.contains("visitor") {
+            MERCHANT_KEY
         } else {
             &visitor.secret
-        });
+        };
+        let mut request = request(&usher, method.clone(), path, &visitor).bearer_auth(key);
         if is_for_staff && method == Method::DELETE {
             request = request.query(&[("reason", "a test")]);
         }

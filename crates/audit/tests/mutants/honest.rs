@@ -29,6 +29,7 @@ use crate::oracle::{Oracle, WriterInputs, may_send};
 use crate::venue::{self, DRAW_SEED, MAX_SEAT_COUNT, PLAN_NAMES, SHOWING_IDS};
 
 const COMMAND_ATTEMPTS_PER_HISTORY: usize = 450;
+const SOURCES: u8 = 3;
 
 struct HistoryGenerator {
     rng: StdRng,
@@ -67,6 +68,9 @@ pub(crate) fn generate_history(seed: u64) -> Vec<HistoryStep> {
         }
         if round % 8 == 4 {
             generator.work_at_counter();
+        }
+        if round % 4 == 1 {
+            generator.end_abandoned_tickets();
         }
     }
     generator.steps
@@ -227,7 +231,14 @@ impl HistoryGenerator {
     }
 
     fn random_source(&mut self) -> Source {
-        Source([self.rng.random_range(0..3); 8])
+        Source([self.rng.random_range(0..SOURCES); 8])
+    }
+
+    /// A ticket is rarely abandoned just when its source joins again, so this tries every source.
+    fn end_abandoned_tickets(&mut self) {
+        for source in 0..SOURCES {
+            self.send_as_any_actor(Ticket::HOUSE, &Command::EndAbandoned { source: Source([source; 8]) });
+        }
     }
 
     fn random_queue_command(&mut self) -> Option<(Ticket, Command)> {

@@ -254,7 +254,7 @@ fn run_mutants(histories: impl Iterator<Item = (u64, Vec<HistoryStep>)>, per_typ
 
 #[test]
 fn every_mutated_log_is_rejected_unless_the_aggregate_could_produce_it() {
-    run_mutants(histories(0..24, 24..36), 1);
+    run_mutants(histories(0..30, 30..42), 1);
 }
 
 #[test]

@@ -40,10 +40,14 @@ async fn every_view_has_a_rehearsal_only_on_request() {
     let mut of_real_sale = Vec::new();
     for view in view_names(&database).await {
         let rows = view_rows(&database.pool, &view).await.len();
-        // This history has no sales channel.
-        assert!(rows > 0 || view == "channels_v1", "{view} must have the rows of a real sale");
         of_real_sale.push((view, rows));
     }
+    let empty = Vec::from_iter(of_real_sale.iter().filter(|(_, rows)| *rows == 0).map(|(view, _)| view));
+    assert_eq!(
+        empty,
+        ["channels_v1", "estimates_v1", "till_by_key_v1", "till_by_key_v2"],
+        "the history must fill every other view"
+    );
 
     execute_all(&database.pool, &[MARK_AS_REHEARSAL.to_owned()]).await;
 

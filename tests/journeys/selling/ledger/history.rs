@@ -51,7 +51,7 @@ pub(super) const WEIGHTED_COMMANDS: [(&str, u32); 31] = [
     ("cancel showing", 1),
     ("add showing", 2),
     ("change showings", 2),
-    ("end sale", 1),
+    ("end sale", 2),
     ("state hall fact", 4),
 ];
 
