@@ -4208,6 +4208,8 @@ export interface components {
              * @example 2026-03-01T11:15:00Z
              */
             due_at: string | null;
+            /** @description Whether the shop or channel has reported that its refund failed. Only staff can repay it then. */
+            failed: boolean;
             /**
              * @description How staff paid the refund. Only for staff, and omitted if they stated none.
              *

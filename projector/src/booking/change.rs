@@ -51,8 +51,7 @@ pub enum Change {
     BookingEdit(BookingId, BookingEdit),
     /// Adds a refund that is due.
     Refund(Refund),
-    /// Marks a refund as paid.
-    /// A refund was paid, or with `None`, is due again.
+    /// Marks a refund as paid, or with `None`, as failed and due again.
     RefundPaid(RefundId, Option<Repayment>),
     /// Records whether a payment resulted in a booking or a refund.
     Settlement(HoldId, PaymentReference, SettlementView),

@@ -26,6 +26,7 @@ pub struct Refund {
     /// How staff took a payment that could not be booked.
     pub(super) payment_method: Option<PaymentMethod>,
     pub(super) repayment: Option<Repayment>,
+    pub(super) has_failed: bool,
     /// Whether the showing was cancelled when the refund became due. The event does not say, so the store sets it.
     pub(super) was_showing_cancelled: bool,
     pub(super) changed: Offset,
@@ -67,6 +68,7 @@ impl Refund {
             due_at: located.event.at(),
             payment_method: unbooked.and_then(|_| located.metadata().method),
             repayment: None,
+            has_failed: false,
             was_showing_cancelled: false,
             changed: located.offset,
         }))
@@ -110,6 +112,8 @@ pub struct RefundView {
     pub payment_method: Option<PaymentMethod>,
     /// `None` while the refund is due.
     pub repayment: Option<Repayment>,
+    /// Whether the shop's or the channel's refund has failed, which leaves it to staff.
+    pub has_failed: bool,
     /// Whether the showing was cancelled when the refund became due.
     pub was_showing_cancelled: bool,
     /// The log offset of the last change; 0 in rows written before this field existed.

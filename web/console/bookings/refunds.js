@@ -74,7 +74,9 @@ async function payListedRefund(shell, row) {
     return payFromTill(shell, { ...row, amount }, { title: messages.refundTitle(amount), lines });
   }
 
-  const lines = [html("b", { class: "alarm" }, messages.refundOnline), messages.takeOverNote];
+  const lines = row.failed
+    ? [messages.refundFailedNote]
+    : [html("b", { class: "alarm" }, messages.refundOnline), messages.takeOverNote];
   return payFromTill(shell, { ...row, amount, isTakeOver: true }, { title: messages.takeOverTitle(amount), lines });
 }
 
@@ -83,9 +85,10 @@ async function payListedRefund(shell, row) {
  * @param {string} text @param {Attributes} attributes Both for a payment at the venue */
 export function refundButton(shell, row, text, attributes) {
   const pay = () => payListedRefund(shell, row);
-  return row.payment_place === "venue"
-    ? button(text, pay, attributes)
-    : button(messages.takeOver(formatTotals([row.amount])), pay, { ...attributes, name: "take-over" });
+  if (row.payment_place === "venue") return button(text, pay, attributes);
+
+  const label = row.failed ? messages.repayFailed : messages.takeOver;
+  return button(label(formatTotals([row.amount])), pay, { ...attributes, name: "take-over" });
 }
 
 /** Follows the cancellation of seats that were paid for at the venue, while the guest is still at the counter.

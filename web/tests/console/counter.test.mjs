@@ -12,6 +12,7 @@ import {
   goToList,
   goToScreen,
   joinAndBook,
+  pollOpening,
   submitField,
   waitForText,
 } from "../support/index.mjs";
@@ -57,6 +58,27 @@ test("an online payment's refund can only be taken over, and not once the shop h
   await service.operate("PUT", `${week}/refunds/${second.booking}.0/payment`, undefined, MERCHANT_KEY);
   await page.click("dialog [name=cash]");
   await waitForText(page, "#answer.refused", "Do not pay this out: the shop has already refunded it");
+
+  assert.deepEqual(await drawerOf(page), { ...EMPTY_DRAWER, cash: -27_000 });
+  await closeContexts(context);
+});
+
+test("a refund that the shop reports as failed is shown as the counter's to repay", async () => {
+  const { week, context, page } = await openCounter("Mokpo");
+  const { booking } = await joinAndBook(service, week, ["C5"], { payment: "pay-C5" });
+  await service.operate("DELETE", `${week}/bookings/${booking}`);
+  for (const method of ["PUT", "DELETE"])
+    await service.operate(method, `${week}/refunds/${booking}.0/payment`, undefined, MERCHANT_KEY);
+  await pollOpening(service, week, "/refunds", ({ refunds }) => refunds[0]?.failed);
+  await goToScreen(page, "lists");
+  await goToList(page, "refunds");
+
+  await waitForText(page, "[name=take-over]", "Online refund failed: repay ₩27,000");
+  await page.click("[name=take-over]");
+  await waitForText(page, "dialog", "only staff can repay it");
+  await assertAccessibleFullPage(page, "failed-refund-phone", PHONE.viewport);
+  await page.click("dialog [name=cash]");
+  await waitForText(page, "#answer", "give back ₩27,000 (Cash)");
 
   assert.deepEqual(await drawerOf(page), { ...EMPTY_DRAWER, cash: -27_000 });
   await closeContexts(context);

@@ -127,7 +127,7 @@ impl Settlements {
                 return Err(Refusal::RepaidElsewhere { payment_place: PaymentPlace::Venue });
             }
             (PaymentPlace::Online, false) | (PaymentPlace::Venue, true) => false,
-            (PaymentPlace::Online, true) if take_over => true,
+            (PaymentPlace::Online, true) if take_over || has_failed => true,
             _ => return Err(Refusal::RepaidElsewhere { payment_place: place }),
         };
         Ok(Decision::Accepted(RefundPaid { at: now, refund, ticket, payment_reference, taken_over }.into()))

@@ -116,7 +116,8 @@ fn a_report_of_payment_that_arrives_after_the_failure_is_refused() {
     );
 
     sale.when_by(shop(), pay_back(false)).then_refused(LEFT_TO_STAFF);
-    sale.when_by(till("till-1"), pay_back(true)).then_accepted();
+    let repaid = sale.execute_as(till("till-1"), pay_back(false));
+    assert!(matches!(repaid, Event::RefundPaid(paid) if paid.taken_over));
 }
 
 #[test]

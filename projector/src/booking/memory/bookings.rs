@@ -313,6 +313,7 @@ impl Bookings {
             Change::RefundPaid(refund, repayment) => {
                 if let Some(existing) = self.refunds.get_mut(&refund) {
                     existing.repayment = repayment;
+                    existing.has_failed |= repayment.is_none();
                     existing.changed = offset;
                 }
             }

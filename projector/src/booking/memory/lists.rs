@@ -49,6 +49,7 @@ impl Bookings {
                 booking?.method_of_whole_payment()
             },
             repayment: due.repayment,
+            has_failed: due.has_failed,
             was_showing_cancelled: due.was_showing_cancelled,
             changed: due.changed,
         })

@@ -172,7 +172,7 @@ impl<'a> ListQueries<'a> {
             paging, "booking, seats_left" > "$4, $10", "changed, booking, seats_left" > "$11, $4, $10",
             concat!("SELECT due.booking, seats_left, due.payment_reference, due_at, paid_at, reference, holds.ticket,
                     holds.showing, former_plan, due.cancelled::text AS listed, holds.seats::text AS held,
-                    due.fares::text AS fares, due.changed, showing_cancelled, due.method, taken_over,
+                    due.fares::text AS fares, due.changed, showing_cancelled, due.method, taken_over, failed,
                     CASE WHEN due.hold IS NOT NULL THEN payment_method
                          WHEN exchanged_from -> 'credit' IS NULL THEN bookings.method END AS payment_method,
                     (SELECT refund FROM settlements
@@ -264,6 +264,7 @@ pub(super) fn refund_from_row(row: &PgRow) -> Result<RefundView, sqlx::Error> {
         due_at: time("due_at")?,
         payment_method: method_from_row(row, "payment_method")?,
         repayment: time("paid_at")?.map(|at| Repayment { at, method, is_taken_over }),
+        has_failed: row.try_get("failed")?,
         was_showing_cancelled: row.try_get("showing_cancelled")?,
         changed: from_bigint(row.try_get("changed")?),
     })

@@ -76,7 +76,8 @@ pub(super) async fn write_rows(
     }
     // A refund that predates the `refunds` table may have no row, which must not halt the view.
     for (opening, refund, repayment, offset) in &rows.refunds_paid {
-        let update = "UPDATE refunds SET paid_at = $4, changed = $5, method = $6, taken_over = $7
+        let update = "UPDATE refunds SET paid_at = $4, changed = $5, method = $6, taken_over = $7,
+                                         failed = failed OR $4 IS NULL
                       WHERE opening = $1 AND booking = $2 AND seats_left = $3";
         let update = sqlx::query(update).bind(opening.as_str()).bind(refund.booking.0);
         update

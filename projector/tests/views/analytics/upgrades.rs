@@ -31,6 +31,7 @@ const EXCHANGES_MIGRATION: i64 = 51;
 const TRIGGERS_MIGRATION: i64 = 65;
 const RECEIVER_FILTERS_MIGRATION: i64 = 74;
 pub(crate) const FIRST_LOG_ENDS_MIGRATION: i64 = 80;
+const FAILED_REFUNDS_MIGRATION: i64 = 86;
 const HALL_MIGRATIONS: [i64; 5] = [54, 55, 58, 61, 62];
 pub(crate) const LAST_MIGRATION_BEFORE_INDEXES: i64 = 42;
 
@@ -61,6 +62,7 @@ pub(crate) async fn database_migrated_to(version: i64) -> PostgresDatabase {
     let database = PostgresDatabase::empty().await;
     MIGRATIONS.run_to(version, &*database.pool).await.unwrap();
     apply_early(&database, EXCHANGES_MIGRATION).await;
+    apply_early(&database, FAILED_REFUNDS_MIGRATION).await;
     add_hall_tables(&database).await;
     database
 }
@@ -156,6 +158,7 @@ async fn migrations_of_views_do_not_wait_for_writers_and_update_existing_analyst
             TRIGGERS_MIGRATION,
             RECEIVER_FILTERS_MIGRATION,
             FIRST_LOG_ENDS_MIGRATION,
+            FAILED_REFUNDS_MIGRATION,
         ]
         .contains(&migration.version)
             || HALL_MIGRATIONS.contains(&migration.version)

@@ -114,6 +114,8 @@ pub(crate) struct ListedRefund {
     method: Option<PaymentMethod>,
     /// Whether staff repaid an online payment at the venue, in the shop's place.
     taken_over: bool,
+    /// Whether the shop or channel has reported that its refund failed. Only staff can repay it then.
+    failed: bool,
 }
 
 impl ListedRefund {
@@ -143,6 +145,7 @@ impl ListedRefund {
             paid_at: repayment.map(|repayment| repayment.at),
             method: repayment.and_then(|repayment| repayment.method),
             taken_over: repayment.is_some_and(|repayment| repayment.is_taken_over),
+            failed: view.has_failed,
         }
     }
 }
@@ -176,6 +179,7 @@ impl StaffList for RefundList {
         ("payment_method", |row, _| format_cell(&row.payment_method)),
         ("method", |row, _| format_cell(&row.method)),
         ("taken_over", |row, _| format_cell(&row.taken_over)),
+        ("failed", |row, _| format_cell(&row.failed)),
     ];
     const LAST_CHANGE: Option<LastChange<ListedRefund>> = Some(|row| row.changed);
     const RIGHT_BY_VENUE: Option<Right> = Some(Right::See);

@@ -13,18 +13,25 @@ fn parts<'a>(rows: impl Iterator<Item = &'a Value> + Clone, pointer: impl Fn(&st
 }
 
 impl FigureSources {
-    /// In each place, the till holds the price of the seats that are still booked, and the refunds that are still due.
+    /// In each place, the till holds the price of the seats that are still booked, and the refunds that are still due. A refund
+    /// that staff took over stays in the online till, and leaves the venue's.
     pub(super) fn assert_till_balances(&self) {
         assert_eq!(self.report["till"], self.audit["till"]);
-        for (place, part) in [("online", "paid_online"), ("venue", "collected")] {
-            let sum = |rows: &Value, field: &str| -> u64 {
+        let refunds = self.refunds["refunds"].as_array().unwrap().iter();
+        let taken_over = refunds.filter(|row| row["taken_over"] == true);
+        let taken_over: i64 = taken_over.filter_map(|row| row["amount"]["amount"].as_i64()).sum();
+
+        for (place, part, moved) in
+            [("online", "paid_online", taken_over), ("venue", "collected", -taken_over)]
+        {
+            let sum = |rows: &Value, field: &str| -> i64 {
                 let rows = rows.as_array().unwrap().iter();
                 let open = rows.filter(|row| row["payment_place"] == place && row["state"] != "paid");
-                open.filter_map(|row| row[field]["amount"].as_u64()).sum()
+                open.filter_map(|row| row[field]["amount"].as_i64()).sum()
             };
-            let booked = self.sales["total"]["takings"][part]["amount"][0]["amount"].as_u64().unwrap_or(0);
+            let booked = self.sales["total"]["takings"][part]["amount"][0]["amount"].as_i64().unwrap_or(0);
             let balance = sum(&self.report["till"], "taken") - sum(&self.report["till"], "paid_out");
-            assert_eq!(balance, booked + sum(&self.refunds["refunds"], "amount"), "{place}");
+            assert_eq!(balance, booked + sum(&self.refunds["refunds"], "amount") + moved, "{place}");
         }
     }
 

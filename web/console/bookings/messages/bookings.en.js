@@ -50,6 +50,9 @@ export const en = {
   wasPaidBy: (method) => `Method of payment: ${method}.`,
   refundFromTill: "It was paid at the venue, so it counts as paid out of today's till.",
   refundOnline: "It was paid online, so the shop or kiosk repays it. Take it over only if they cannot.",
+  refundFailedNote: "The online refund has failed, so only staff can repay it. It counts as paid out of today's till.",
+  /** @param {string} amount */
+  repayFailed: (amount) => `Online refund failed: repay ${amount || "it"}…`,
   /** @param {string} amount */
   takeOver: (amount) => `Take over ${amount || "the refund"}…`,
   /** @param {string} amount */

@@ -36,6 +36,8 @@ export const ko = {
   wasPaidBy: (method) => `결제 수단: ${method}.`,
   refundFromTill: "현장에서 결제한 금액이므로 오늘 현장 출금으로 집계합니다.",
   refundOnline: "온라인 결제이므로 결제한 판매처에서 환불합니다. 판매처가 환불할 수 없을 때만 대신 지급하세요.",
+  refundFailedNote: "온라인 환불에 실패했으므로 현장에서만 환불할 수 있습니다. 오늘 현장 출금으로 집계합니다.",
+  repayFailed: (amount) => `온라인 환불 실패: ${amount || "환불금"} 지급…`,
   takeOver: (amount) => `${amount || "환불금"} 대신 지급…`,
   takeOverTitle: (amount) => `${amount || "결제 금액"} 환불을 판매처 대신 지급할까요?`,
   takeOverNote:
