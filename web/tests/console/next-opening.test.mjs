@@ -264,8 +264,8 @@ test("a rise from now on reaches only the ticked openings, and a draft from befo
 });
 
 test("a draft's new standard prices are offered to a later week, but not to an earlier one", async () => {
-  const earlier = await publishWeek("Lyra", [10, 11]);
-  const later = await publishWeek("Lyra", [24]);
+  const earlier = await publishWeek("Pavo", [10, 11]);
+  const later = await publishWeek("Pavo", [24]);
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { opening: earlier });
   /** @param {string} id @param {number} day @param {string} purpose */
@@ -280,10 +280,10 @@ test("a draft's new standard prices are offered to a later week, but not to an e
     await goToStep(page, "publish");
   }
 
-  await prepareWithTable("lyra-gala", 16, "one_off_prices");
+  await prepareWithTable("pavo-gala", 16, "one_off_prices");
   await publish(page);
 
-  await prepareWithTable("lyra-2", 17, "new_standard");
+  await prepareWithTable("pavo-2", 17, "new_standard");
   await page.click("[name=publish]");
   await waitForText(page, "dialog", /Change other openings too\?.*₩14,000 → ₩15,000/);
   assert.equal(await page.locator("[name=other-opening]").count(), 1);
