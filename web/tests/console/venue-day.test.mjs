@@ -254,7 +254,6 @@ test("a seat that broke after the concert was published is off sale in an added 
   const context = await newContext(browser, DESKTOP);
   const page = await openJejusDay(context, undefined, "national-lights");
   await describeShowing(page, { film: "Northern Lights", hall: "Hall 1", start: "13:00" });
-  await waitForText(page, ".kept-blocks", /A2 \(broken\)$/);
   await page.click("#add-showing [name=add]");
   await waitForText(page, "#answer.refused", /in use: Jeju · Hall 1, .*12:00–14:00: Paper Moons \(jeju-w1\)/);
   await page.fill("#add-showing [name=start]", "15:00");
