@@ -1,8 +1,8 @@
 // @ts-check
 // Measures whole buyers in a national onsale behind nginx, against the release in USHER_BENCH_RELEASED.
 //
-//     PAGES_BINARY=target/release/usher node benches/buyers.mjs serve
-//     PAGES_BINARY=target/release/usher node benches/buyers.mjs roles
+//     PAGES_BINARY=target/dist/usher node benches/buyers.mjs serve
+//     PAGES_BINARY=target/dist/usher node benches/buyers.mjs roles
 
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";

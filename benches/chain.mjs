@@ -1,8 +1,8 @@
 // @ts-check
 // Measures a chain of 190 cinemas against one of 19, and then its staff and analysts with a full house.
 //
-//     PAGES_BINARY=target/release/usher node benches/chain.mjs serve
-//     PAGES_BINARY=target/release/usher compose/stack run -- node benches/chain.mjs roles
+//     PAGES_BINARY=target/dist/usher node benches/chain.mjs serve
+//     PAGES_BINARY=target/dist/usher compose/stack run -- node benches/chain.mjs roles
 
 import { launchBrowser } from "../web/tests/support/index.mjs";
 import { ROUNDS, median, record } from "./chain/figures.mjs";

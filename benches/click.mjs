@@ -1,7 +1,7 @@
 // @ts-check
 // Measures the seat page of a large hall in Chromium: load time on a slow connection, and click latency during a sale.
 //
-//     (cd web/tests && npm ci) && PAGES_BINARY=target/release/usher node benches/click.mjs [SEATS...]
+//     (cd web/tests && npm ci) && PAGES_BINARY=target/dist/usher node benches/click.mjs [SEATS...]
 
 import { appendFileSync } from "node:fs";
 import {

@@ -2,7 +2,7 @@
 // Measures publishing a national concert and importing a cinema's week on the roles, against the release in
 // USHER_BENCH_RELEASED. Both are checked against every hall that the chain's other openings occupy.
 //
-//     PAGES_BINARY=target/release/usher compose/stack run -- node benches/programme.mjs
+//     PAGES_BINARY=target/dist/usher compose/stack run -- node benches/programme.mjs
 
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";

@@ -1,7 +1,7 @@
 // @ts-check
 // Measures `usher schedule publish` for a week of 190 cinemas, against 19.
 //
-//     PAGES_BINARY=target/release/usher node benches/publish.mjs
+//     PAGES_BINARY=target/dist/usher node benches/publish.mjs
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";

@@ -1,7 +1,7 @@
 // @ts-check
 // Measures how many requests waiting room pages send under the default policy, in a queue that does not move.
 //
-//     (cd web/tests && npm ci) && PAGES_BINARY=target/release/usher node benches/requests.mjs
+//     (cd web/tests && npm ci) && PAGES_BINARY=target/dist/usher node benches/requests.mjs
 //
 // Requests per visitor-hour are counted between Chromium and a real usher, page load included. The page goes through
 // the lobby and the draw, and then waits on a virtual clock. A proxy rewrites the responses so that the page polls as

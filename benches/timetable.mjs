@@ -1,8 +1,8 @@
 // @ts-check
 // Measures the start page and the public timetable at 190 cinemas, against 19.
 //
-//     PAGES_BINARY=target/release/usher node benches/timetable.mjs serve
-//     PAGES_BINARY=target/release/usher compose/stack run -- node benches/timetable.mjs roles
+//     PAGES_BINARY=target/dist/usher node benches/timetable.mjs serve
+//     PAGES_BINARY=target/dist/usher compose/stack run -- node benches/timetable.mjs roles
 
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -1,7 +1,7 @@
 // @ts-check
 // Measures a chain's longest reads on the roles, against the release in USHER_BENCH_RELEASED.
 //
-//     PAGES_BINARY=target/release/usher compose/stack run -- node benches/year.mjs
+//     PAGES_BINARY=target/dist/usher compose/stack run -- node benches/year.mjs
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
