@@ -4,10 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use usher_events::halls::{HallFacts, HallKey, SeatsInService, SeatsOutOfService};
+use usher_events::ids::PlanName;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 use usher_events::venues::VenueAccess;
 
+use crate::indexes::SeatIndex;
 use crate::inventory::UnusableSeat;
 use crate::{HallClaim, HallSummary, MAX_MEMBERS, Opening, Refusal};
 
@@ -85,33 +87,54 @@ impl Opening {
                 if layout.key(plan, venue.as_deref()) != *hall || !venues.includes(venue.as_deref()) {
                     continue;
                 }
-                let unusable = BTreeMap::from_iter(layout.find_all(self.stated.unusable_in(hall)));
 
-                let mut by_reason = BTreeMap::<_, Vec<_>>::new();
-                for (seat, nth) in BTreeMap::from_iter(layout.find_all(broken)) {
-                    if can_sell && !unusable.contains_key(&seat) {
-                        by_reason.entry(&broken[nth].reason).or_default().push(seat);
-                    }
+                let mut states = BTreeMap::from_iter(layout.find_all(repaired).map(|(seat, _)| (seat, None)));
+                if can_sell {
+                    states
+                        .extend(layout.find_all(broken).map(|(seat, nth)| (seat, Some(&broken[nth].reason))));
                 }
-                for (reason, seats) in by_reason {
-                    facts.out_of_service.extend(seats.chunks(MAX_MEMBERS).map(|seats| SeatsOutOfService {
-                        plan: plan.clone(),
-                        venue: venue.clone(),
-                        seats: layout.seat_ids(seats),
-                        reason: reason.clone(),
-                    }));
-                }
-
-                let back = BTreeMap::from_iter(layout.find_all(repaired)).into_keys();
-                let back = Vec::from_iter(back.filter(|seat| unusable.contains_key(seat)));
-                facts.in_service.extend(back.chunks(MAX_MEMBERS).map(|seats| SeatsInService {
-                    plan: plan.clone(),
-                    venue: venue.clone(),
-                    seats: layout.seat_ids(seats),
-                    unblock_plan: false,
-                }));
+                self.add_seat_changes(plan, venue.as_ref(), states, &mut facts);
             }
         }
         facts
+    }
+
+    /// Adds to `facts` those of `states` that differ from this opening's. Each is a seat of `plan`, with a reason if it is
+    /// out of service.
+    pub(crate) fn add_seat_changes(
+        &self,
+        plan: &PlanName,
+        venue: Option<&String>,
+        states: BTreeMap<SeatIndex, Option<&String>>,
+        facts: &mut HallFacts,
+    ) {
+        let Some(layout) = self.inventory.halls().get(plan) else { return };
+        let hall = layout.key(plan, venue.map(String::as_str));
+        let unusable = BTreeMap::from_iter(layout.find_all(self.stated.unusable_in(&hall)));
+
+        let mut by_reason = BTreeMap::<_, Vec<_>>::new();
+        let mut repaired = Vec::new();
+        for (seat, reason) in states {
+            match (reason, unusable.contains_key(&seat)) {
+                (Some(reason), false) => by_reason.entry(reason).or_default().push(seat),
+                (None, true) => repaired.push(seat),
+                _ => {}
+            }
+        }
+
+        for (reason, seats) in by_reason {
+            facts.out_of_service.extend(seats.chunks(MAX_MEMBERS).map(|seats| SeatsOutOfService {
+                plan: plan.clone(),
+                venue: venue.cloned(),
+                seats: layout.seat_ids(seats),
+                reason: reason.clone(),
+            }));
+        }
+        facts.in_service.extend(repaired.chunks(MAX_MEMBERS).map(|seats| SeatsInService {
+            plan: plan.clone(),
+            venue: venue.cloned(),
+            seats: layout.seat_ids(seats),
+            unblock_plan: false,
+        }));
     }
 }

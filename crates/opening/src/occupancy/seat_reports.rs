@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use usher_events::halls::{HallFacts, HallKey, SeatsInService, SeatsOutOfService};
+use usher_events::halls::{HallFacts, HallKey};
 use usher_events::ids::SeatId;
 use usher_events::time::Timestamp;
 
 use super::claim::HallFindings;
 use crate::inventory::UnusableSeat;
-use crate::{Command, MAX_MEMBERS, Opening};
+use crate::{Command, Opening};
 
 /// What staff last stated about a seat. Of two reports, the greater one holds.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -87,34 +87,13 @@ impl Opening {
         let showings = self.calendar.showings_in(hall).map(|at| self.inventory.showing(at));
         for (plan, venue) in BTreeMap::from_iter(showings.map(|it| (&it.plan, &it.venue))) {
             let Some(layout) = self.inventory.halls().get(plan) else { continue };
-            let mut latest = BTreeMap::new();
-            latest.extend(layout.find_all(&reported).map(|(seat, nth)| (seat, reports[nth].0)));
-
-            let unusable = BTreeMap::from_iter(layout.find_all(self.stated.unusable_in(hall)));
-            let mut by_reason = BTreeMap::<_, Vec<_>>::new();
-            let mut repaired = Vec::new();
-            for (seat, report) in latest {
-                match (report.is_out_of_service, unusable.contains_key(&seat)) {
-                    (true, false) => by_reason.entry(&report.reason).or_default().push(seat),
-                    (false, true) => repaired.push(seat),
-                    _ => {}
-                }
+            // A seat's later report replaces its earlier one.
+            let mut states = BTreeMap::new();
+            for (seat, nth) in layout.find_all(&reported) {
+                let (report, ..) = reports[nth];
+                states.insert(seat, report.is_out_of_service.then_some(&report.reason));
             }
-
-            for (reason, seats) in by_reason {
-                facts.out_of_service.extend(seats.chunks(MAX_MEMBERS).map(|seats| SeatsOutOfService {
-                    plan: plan.clone(),
-                    venue: venue.clone(),
-                    seats: layout.seat_ids(seats),
-                    reason: reason.clone(),
-                }));
-            }
-            facts.in_service.extend(repaired.chunks(MAX_MEMBERS).map(|seats| SeatsInService {
-                plan: plan.clone(),
-                venue: venue.clone(),
-                seats: layout.seat_ids(seats),
-                unblock_plan: false,
-            }));
+            self.add_seat_changes(plan, venue.as_ref(), states, facts);
         }
     }
 }
