@@ -22,7 +22,7 @@ const MAX_TOTAL_SHOWING_SEATS: usize = 10_000_000;
 
 pub(crate) fn check_text(field: &str, text: &str) -> Result<(), Refusal> {
     if text.trim().is_empty() {
-        return Err(Refusal::invalid(field, "expected a string"));
+        return Err(Refusal::invalid(field, "must not be empty"));
     }
     if text.chars().count() > MAX_TEXT_CHARS {
         return Err(Refusal::invalid(field, format!("longer than {MAX_TEXT_CHARS} characters")));
