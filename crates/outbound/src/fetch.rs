@@ -14,7 +14,7 @@ use crate::trust;
 
 /// How long an HTTP/2 connection with an open request may be silent before it is pinged.
 const PING_AFTER: Duration = Duration::from_secs(2);
-/// How long that ping may go unanswered before the connection is closed.
+/// How long an HTTP/2 ping may go unanswered before its connection is closed.
 const PING_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// An error fetching a document.

@@ -54,7 +54,7 @@ enum ArchiveError {
 /// A closed opening whose queue is due to be archived in Postgres, or should already be there.
 struct ClosedOpening {
     opening: OpeningId,
-    /// The offset of its first event, unless an older release added the opening to Redis.
+    /// The offset of the opening's first event. `None` if an older release added the opening to Redis.
     scheduled_offset: Option<Offset>,
     /// The checkpoint that the archive must be built from, as stored in Redis. `checkpoint` is its parsed
     /// form.
