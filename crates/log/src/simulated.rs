@@ -32,7 +32,7 @@ pub struct FaultRates {
     pub overtaken: f64,
     /// The record is stored twice.
     pub doubled: f64,
-    /// The probability that a stored record is reported with its batch index instead of its offset.
+    /// The probability that an append is acknowledged with a wrong offset: the record's index in its batch.
     pub wrong_offset: f64,
     /// The probability that a read misses the newest records.
     pub stale_read: f64,

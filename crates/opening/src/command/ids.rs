@@ -29,7 +29,7 @@ impl Command {
         let mut hasher = blake3::Hasher::new();
         hasher.update(opening.as_str().as_bytes()).update(b"\0").update(self.name().as_bytes());
         hasher.update(&due.0.to_le_bytes());
-        // All bookings of a cancelled showing share one due time, so include the booking id.
+        // A cancelled showing's bookings are all cancelled at one time, so only the booking makes each id unique.
         if let Self::CallOff { booking } = self {
             hasher.update(booking.0.as_bytes());
         }
