@@ -70,6 +70,10 @@ pub(super) fn diagnose_connection_error(reason: &str) -> Option<String> {
     let meaning = if let Some(mechanisms) = mechanisms {
         format!("the broker does not support this SASL mechanism (`kafka.mechanism`), only {mechanisms}")
     } else if let Some((_, why)) = message.split_once("SASL authentication error: ") {
+        // librdkafka reports a login that got no answer in the same words, but no setting is at fault then.
+        if why.starts_with("SaslAuthenticateRequest failed: Local: Timed out") {
+            return None;
+        }
         let why = why.split(" (after ").next().unwrap_or(why);
         format!("the broker refuses the login ({LOGIN_SETTINGS_HINT}): {why}")
     } else {
@@ -130,5 +134,12 @@ mod tests {
             ),
             None
         );
+    }
+
+    #[test]
+    fn a_slow_broker_is_not_said_to_refuse_the_login() {
+        let reason = "sasl_ssl://a:1/bootstrap: SASL authentication error: SaslAuthenticateRequest failed: Local: \
+                      Timed out (after 5012ms in state AUTH_REQ)";
+        assert_eq!(diagnose_connection_error(reason), None);
     }
 }
