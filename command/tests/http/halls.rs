@@ -178,6 +178,36 @@ async fn later_openings_inherit_a_broken_seat_until_it_is_repaired_in_any_of_the
     assert!(sells_g7(&instance, "week-3", 15, at_venue("Gangnam")).await);
 }
 
+#[tokio::test]
+async fn a_draft_cannot_block_a_repaired_seat_until_it_is_reported_broken_again() {
+    let instance = Instance::new().await;
+    publish_days(&instance, &["week-1"], at_venue("Gangnam")).await;
+    instance.send(&state_g7("week-1", 1, true)).await.expect_status(200);
+    instance.send(&state_g7("week-1", 2, false)).await.expect_status(200);
+    let draft = |venue, seat| {
+        let mut draft = at_venue(venue);
+        draft["showings"][0]["starts_at"] = json!(timestamp_from_now(8 * 86_400));
+        draft["halls"] = json!({"out_of_service": [{"plan": "hall-1", "seats": [seat], "reason": "broken"}]});
+        draft
+    };
+
+    // The hall may get its showings only in a later request.
+    let mut without_showing = draft("Gangnam", "G7");
+    without_showing["showings"][0]["venue"] = json!("Busan");
+    without_showing["halls"]["places"] = json!([{"plan": "hall-1", "venue": "Gangnam"}]);
+    without_showing["halls"]["out_of_service"][0]["venue"] = json!("Gangnam");
+    for stale in [draft("Gangnam", "G7"), without_showing] {
+        let refusal = instance.send(&publish("week-2", &stale)).await.expect_status(422);
+        assert_eq!(refusal["field"], "halls.out_of_service");
+        assert!(refusal["detail"].as_str().unwrap().contains("back in service: `G7` of `hall-1`"));
+    }
+
+    assert!(!sells_g7(&instance, "other-venue", 8, draft("Jeju", "G7")).await);
+    assert!(sells_g7(&instance, "other-seat", 9, draft("Gangnam", "G8")).await);
+    instance.send(&state_g7("week-1", 3, true)).await.expect_status(200);
+    assert!(!sells_g7(&instance, "broken-again", 10, draft("Gangnam", "G7")).await);
+}
+
 /// Publishes the openings on successive days.
 async fn publish_days(instance: &Instance, ids: &[&str], mut body: Value) {
     for (day, id) in (2..).zip(ids) {

@@ -23,6 +23,7 @@ pub use self::calendar::HallSummary;
 use self::claim::ClaimedPeriod;
 pub use self::claim::{HallClaim, HallConflict, HallFindings, HallUse};
 use self::programme::{Programme, Slot};
+use self::seat_reports::{check_repairs, unusable_in_draft};
 use self::unknown_ends::possibly_running_since;
 use crate::{Opening, Refusal};
 
@@ -66,7 +67,7 @@ impl Opening {
 
         let moves = self.moves(event);
         let mut periods = Vec::new();
-        let mut new_halls = BTreeSet::new();
+        let mut new_halls = BTreeSet::from_iter(unusable_in_draft(event).into_iter().map(|(hall, ..)| hall));
         for (hall, change) in self.hall_changes(event) {
             // The opening has heard nothing about the seats that none of its plans in the hall has.
             let plans = BTreeSet::from_iter(
@@ -112,6 +113,7 @@ impl Opening {
     /// too close to one of any opening while the earlier one has no end.
     pub fn check_other_openings(&self, event: &Event, found: &HallFindings) -> Result<(), Refusal> {
         self.check_shown_names(event, found)?;
+        check_repairs(event, found)?;
 
         let changes = if found.uses.is_empty() { BTreeMap::new() } else { self.hall_changes(event) };
         let conflicts = found.uses.iter().flat_map(|(opening, other)| {

@@ -27,6 +27,7 @@ const CAUSES = [
   [/^another venue or hall is called `(.*)`/, (name) => messages.placeNameTaken(name)],
   [/^`(.*)` is the new name of `(.*)`/, (name, id) => messages.renamedPlace(name, id)],
   [/^the plan blocks `(.*)`, but/, (seat) => messages.sharedSeatOnSale(seat)],
+  [/^staff have put seats back in service: `(.*?)`/, (seat) => messages.seatRepaired(seat)],
   [/^longer than (\d+) characters/, (limit) => messages.textTooLong(limit)],
   [/^expected at most (\d+) seats/, (limit) => messages.tooManySeats(limit)],
 ];

@@ -38,6 +38,7 @@ import { messages as planMessages } from "../plans/messages/plans.messages.js";
  * @property {string} text
  * @property {() => void} [adopt] Applies the change to the draft. Missing if there is nothing to apply
  * @property {() => void} [markSeen]
+ * @property {boolean} [isRequired] Whether the server refuses a draft that ignores the change
  */
 
 /** A draft from before 0.7.0 has only the hall's `source`, and the plan as it was copied.
@@ -129,6 +130,7 @@ function blockChanges(hall, { opening, hall: seen }, current) {
       ...released.map((block) => ({
         text: messages.originReleased(placeOf(hall), opening, blockText(block)),
         adopt: () => block.seats.forEach(({ seat }) => delete own[seat]),
+        isRequired: scope === "lasting",
         markSeen() {
           seen.blocks = filterSeats(seen.blocks, (id) => block.seats.every(({ seat }) => seat !== id));
         },
@@ -190,7 +192,8 @@ export function originChangeElements(context) {
           "p",
           { class: "acts offer" },
           button(messages.adoptChange, () => decide(context, [change], true), { name: "adopt-change" }),
-          button(messages.ignoreChange, () => decide(context, [change], false), { name: "ignore-change" }),
+          !change.isRequired &&
+            button(messages.ignoreChange, () => decide(context, [change], false), { name: "ignore-change" }),
         ),
     ),
   );

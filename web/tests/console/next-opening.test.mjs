@@ -263,6 +263,27 @@ test("a rise from now on reaches only the ticked openings, and a draft from befo
   await closeContexts(context, colleague.context());
 });
 
+test("a draft from before a repair cannot keep the seat off sale", async () => {
+  const opening = await publishWeek("Vela", [10]);
+  await blockG8(opening);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { opening });
+  await startNext(page, "vela-2", true);
+  await chooseSchedule(page, [17]);
+  await applySchedule(page);
+  await goToStep(page, "publish");
+  await stateFacts(service, opening, { in_service: [{ plan: "hall", seats: ["G8"] }] });
+  await pollOpening(service, opening, "/halls", ({ halls }) => halls[0].blocks.length === 0);
+
+  await page.click("[name=publish]");
+  await waitForText(page, "[data-warning=origin]", /on sale again.*G8/);
+  assert.equal(await page.locator("[name=ignore-change]").count(), 0);
+  await page.click("[name=adopt-change]");
+  await publish(page);
+  assert.deepEqual(await hallBlocks(service, "vela-2"), []);
+  await closeContexts(context);
+});
+
 test("a draft's new standard prices are offered to a later week, but not to an earlier one", async () => {
   const earlier = await publishWeek("Pavo", [10, 11]);
   const later = await publishWeek("Pavo", [24]);

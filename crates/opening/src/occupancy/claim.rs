@@ -18,7 +18,7 @@ pub struct HallClaim {
     at: Timestamp,
     #[serde(with = "crate::as_pairs")]
     periods: BTreeMap<HallKey, Vec<ClaimedPeriod>>,
-    /// The halls in which the opening would get its first showing with some plan.
+    /// The halls in which the opening would get its first showing with some plan, or whose seats its draft reports.
     new_halls: BTreeSet<HallKey>,
     names: BTreeSet<PlaceKey>,
     seats: SeatNews,

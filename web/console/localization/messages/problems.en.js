@@ -206,6 +206,8 @@ export const en = {
   /** @param {string} name @param {string} id */
   renamedPlace: (name, id) => `“${name}” is the new name of “${id}”. Enter that first name here.`,
   /** @param {string} seat */
+  seatRepaired: (seat) =>
+    `This draft has ${seat} out of service, but it has been repaired since. Choose its hall from an opening again.`,
   sharedSeatOnSale: (seat) =>
     `The seating plan blocks ${seat}, but this showing sells it. Block it before you share the hall.`,
 };

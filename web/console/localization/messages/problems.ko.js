@@ -189,6 +189,8 @@ export const ko = {
   placeNameTaken: (name) =>
     `“${name}” 이름을 쓰는 다른 극장이나 상영관이 있습니다. 다른 이름을 고르거나 그쪽 이름을 먼저 바꾸세요.`,
   renamedPlace: (name, id) => `“${name}”은(는) “${id}”의 새 이름입니다. 여기에는 처음 이름을 입력하세요.`,
+  seatRepaired: (seat) =>
+    `이 초안에서 판매 중지한 ${seat} 좌석은 이미 판매가 재개되었습니다. 기존 티켓 오픈에서 상영관을 다시 선택하세요.`,
   sharedSeatOnSale: (seat) =>
     `좌석 배치도에서 판매 중지한 ${seat} 좌석을 이 회차가 판매하고 있습니다. 먼저 판매를 중지하세요.`,
 };
