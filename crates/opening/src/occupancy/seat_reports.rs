@@ -147,8 +147,8 @@ pub(super) fn check_repairs(event: &Event, found: &HallFindings) -> Result<(), R
 
     repaired.truncate(MAX_CONFLICTS);
     let problem = format!(
-        "staff have put seats back in service: {}. Remove them from this list. If one has broken again, report it with \
-         `PATCH .../halls`",
+        "staff have put seats back in service: {}. Remove them from the draft, or put them back in the opening that \
+         it copies too. If one has broken again, report that with a key that reaches all of the hall's openings",
         repaired.join(", ")
     );
     Err(Refusal::invalid("halls.out_of_service", problem))
