@@ -208,6 +208,7 @@ export const en = {
   /** @param {string} seat */
   seatRepaired: (seat) =>
     `This draft has ${seat} out of service, but it has been repaired since. Choose its hall from an opening again.`,
+  /** @param {string} seat */
   sharedSeatOnSale: (seat) =>
     `The seating plan blocks ${seat}, but this showing sells it. Block it before you share the hall.`,
 };
