@@ -14,6 +14,7 @@ import {
   listen,
   newContext,
   openPage,
+  pollOpening,
   startBrowserAndService,
   twoHalls,
   waitForScene,
@@ -110,8 +111,9 @@ test("the seat window loads at once near the front, and before the join if there
   await first.open(opening);
   await waitUntil("the seat window is requested without a join", () => first.site.count(SEAT_WINDOW) > 0);
 
-  const { ticket } = await joinQueue(service, opening);
-  await waitForState(service, opening, `/tickets/${ticket}`, "admitted");
+  await joinQueue(service, opening);
+  // The page reads the status, which is cached and so shows a turn later than the queue ticket does.
+  await pollOpening(service, opening, "", ({ admitted }) => admitted === 1);
   const second = await startVisitor(t);
   await disableLongTimers(second.context, 1_500);
   const page = await second.open(opening);
