@@ -6,6 +6,7 @@ import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 import {
   PHONE,
+  SLOW_TRIAL,
   assertAccessibleFullPage,
   closeContexts,
   confirmDialog,
@@ -317,97 +318,101 @@ test("on a phone, a heading keeps each reference on one line, and the drawer has
   await closeContexts(context);
 });
 
-test("after a shift of sales, exchanges and refunds, the drawer equals the cashier's own books", async () => {
-  const { week, key, context, page } = await openCounter("Suwon");
-  /** The money that changed hands, from the price list and not from the screen. @type {Record<string, number>} */
-  const books = { cash: 0, card: 0, other: 0, none: 0 };
-  /** @param {string} method @param {number} amount */
-  async function answer(method, amount) {
-    await page.click(`dialog [name=${method}]`);
-    books[method] += amount;
-  }
-  /** @param {string} seats @param {string} method @param {number} amount */
-  async function sellSeats(seats, method, amount) {
-    await goToScreen(page, "hall");
-    await page.click("[data-showings] [href$='showing=evening']");
-    await submitField(page, "[name=seats]", seats);
-    await page.click("#seat [name=book]");
-    await page.press("dialog [name=payment]", "Enter");
-    await answer(method, amount);
-    await waitForText(page, "#answer", "Booked.");
-    return { reference: (await page.innerText("#answer")).slice(-9, -1) };
-  }
-  /** @param {{reference: string}} old @param {string[]} seats @param {RegExp} text @param {string} method @param {number} amount */
-  async function exchange(old, seats, text, method, amount, showing = "tuesday") {
-    await chooseNewSeats(page, old, seats, showing);
-    await waitForText(page, "#exchange", text);
-    await settleBy(page, method);
-    await waitForStep(page, "done");
-    books[method] += amount;
-  }
+test(
+  "after a shift of sales, exchanges and refunds, the drawer equals the cashier's own books",
+  SLOW_TRIAL,
+  async () => {
+    const { week, key, context, page } = await openCounter("Suwon");
+    /** The money that changed hands, from the price list and not from the screen. @type {Record<string, number>} */
+    const books = { cash: 0, card: 0, other: 0, none: 0 };
+    /** @param {string} method @param {number} amount */
+    async function answer(method, amount) {
+      await page.click(`dialog [name=${method}]`);
+      books[method] += amount;
+    }
+    /** @param {string} seats @param {string} method @param {number} amount */
+    async function sellSeats(seats, method, amount) {
+      await goToScreen(page, "hall");
+      await page.click("[data-showings] [href$='showing=evening']");
+      await submitField(page, "[name=seats]", seats);
+      await page.click("#seat [name=book]");
+      await page.press("dialog [name=payment]", "Enter");
+      await answer(method, amount);
+      await waitForText(page, "#answer", "Booked.");
+      return { reference: (await page.innerText("#answer")).slice(-9, -1) };
+    }
+    /** @param {{reference: string}} old @param {string[]} seats @param {RegExp} text @param {string} method @param {number} amount */
+    async function exchange(old, seats, text, method, amount, showing = "tuesday") {
+      await chooseNewSeats(page, old, seats, showing);
+      await waitForText(page, "#exchange", text);
+      await settleBy(page, method);
+      await waitForStep(page, "done");
+      books[method] += amount;
+    }
 
-  await exchange(await sellSeats("A5", "cash", 18_000), ["C5"], /^Collect ₩9,000/, "card", 9_000, "evening");
-  await exchange(await sellSeats("D5", "card", 27_000), ["K5"], /^Give back ₩5,000/, "cash", -5_000);
-  const unpaid = await joinAndBook(service, week, ["E5"], { types: { E5: "Youth" } });
-  await exchange(unpaid, ["A5"], /^Collect ₩18,000.*is unpaid.*ticket types differ/, "cash", 18_000);
-  const online = await joinAndBook(service, week, ["F5"], { payment: "card-1" });
-  await exchange(online, ["F5"], /^The old ticket was paid online.*₩27,000.*Collect ₩27,000/, "card", 27_000);
+    await exchange(await sellSeats("A5", "cash", 18_000), ["C5"], /^Collect ₩9,000/, "card", 9_000, "evening");
+    await exchange(await sellSeats("D5", "card", 27_000), ["K5"], /^Give back ₩5,000/, "cash", -5_000);
+    const unpaid = await joinAndBook(service, week, ["E5"], { types: { E5: "Youth" } });
+    await exchange(unpaid, ["A5"], /^Collect ₩18,000.*is unpaid.*ticket types differ/, "cash", 18_000);
+    const online = await joinAndBook(service, week, ["F5"], { payment: "card-1" });
+    await exchange(online, ["F5"], /^The old ticket was paid online.*₩27,000.*Collect ₩27,000/, "card", 27_000);
 
-  await sellSeats("G5 G6", "other", 54_000);
-  await page.click("#seat [name=cancel-seat]");
-  await page.click("dialog [value=yes]");
-  await waitForText(page, "dialog h2", "Refund ₩27,000");
-  await assertAccessibleFullPage(page, "refund-offer-phone", PHONE.viewport);
-  await answer("cash", -27_000);
-  await waitForText(page, "#answer", "Marked as refunded");
+    await sellSeats("G5 G6", "other", 54_000);
+    await page.click("#seat [name=cancel-seat]");
+    await page.click("dialog [value=yes]");
+    await waitForText(page, "dialog h2", "Refund ₩27,000");
+    await assertAccessibleFullPage(page, "refund-offer-phone", PHONE.viewport);
+    await answer("cash", -27_000);
+    await waitForText(page, "#answer", "Marked as refunded");
 
-  const [atCounter, atDoor, withoutMethod] = await Promise.all(
-    ["H5", "H6", "H7"].map((seat) => joinAndBook(service, week, [seat])),
-  );
-  await service.operate("PUT", `${week}/bookings/${withoutMethod.booking}/payment`, { amount: krw(27_000) }, key);
-  books.none += 27_000;
-  await rowsOf(week, "bookings");
-  await find(page, atCounter);
-  await page.click("#find [name=pay]");
-  await answer("cash", 27_000);
-  await waitForText(page, ".say .facts", "paid at the venue");
-  await page.click("#find [name=cancel]");
-  await page.click("dialog [value=yes]");
-  await answer("card", -27_000);
-  await waitForText(page, "#answer", "Marked as refunded");
+    const [atCounter, atDoor, withoutMethod] = await Promise.all(
+      ["H5", "H6", "H7"].map((seat) => joinAndBook(service, week, [seat])),
+    );
+    await service.operate("PUT", `${week}/bookings/${withoutMethod.booking}/payment`, { amount: krw(27_000) }, key);
+    books.none += 27_000;
+    await rowsOf(week, "bookings");
+    await find(page, atCounter);
+    await page.click("#find [name=pay]");
+    await answer("cash", 27_000);
+    await waitForText(page, ".say .facts", "paid at the venue");
+    await page.click("#find [name=cancel]");
+    await page.click("dialog [value=yes]");
+    await answer("card", -27_000);
+    await waitForText(page, "#answer", "Marked as refunded");
 
-  const doorKey = await createApiKey(service, "suwon-door", "door", ["@Suwon"]);
-  const door = await openConsole(context, service, { screen: "door", opening: week, showing: "evening" }, doorKey);
-  await waitForText(door, ".in", "0 of 4");
-  await door.route("**/v1/**", (route) => route.abort());
-  assert.equal(await scanAtDoor(door, atDoor.reference), "unpaid");
-  await door.click("[name=pay][value=card]");
-  await waitForText(door, ".net", "Payments waiting to sync: 1");
-  await door.unroute("**/v1/**");
-  await pollOpening(service, week, `/bookings/${atDoor.booking}`, ({ paid_at: paidAt }) => paidAt);
-  await door.close();
+    const doorKey = await createApiKey(service, "suwon-door", "door", ["@Suwon"]);
+    const door = await openConsole(context, service, { screen: "door", opening: week, showing: "evening" }, doorKey);
+    await waitForText(door, ".in", "0 of 4");
+    await door.route("**/v1/**", (route) => route.abort());
+    assert.equal(await scanAtDoor(door, atDoor.reference), "unpaid");
+    await door.click("[name=pay][value=card]");
+    await waitForText(door, ".net", "Payments waiting to sync: 1");
+    await door.unroute("**/v1/**");
+    await pollOpening(service, week, `/bookings/${atDoor.booking}`, ({ paid_at: paidAt }) => paidAt);
+    await door.close();
 
-  assert.deepEqual(await drawerOf(page), books);
-  await assertAccessibleFullPage(page, "drawer-desktop");
-  await assertAccessibleFullPage(page, "drawer-phone", PHONE.viewport);
-  await page.selectOption("[name=till-key]", "suwon-door");
-  await waitForText(page, "#drawer td[data-method=card]", "₩27,000");
-  const file = /** @type {any[]} */ (await downloadList(page, "csv", "#till"));
-  assert.equal(
-    file.reduce((sum, row) => sum + (row.card_taken ?? 0) - (row.card_paid_out ?? 0), 0),
-    books.card + 27_000,
-  );
-  const due = await rowsOf(week, "refunds", "&state=due");
-  assert.deepEqual(
-    due.map((/** @type {any} */ { booking }) => booking),
-    [online.booking],
-    "only the shop's refund is left",
-  );
+    assert.deepEqual(await drawerOf(page), books);
+    await assertAccessibleFullPage(page, "drawer-desktop");
+    await assertAccessibleFullPage(page, "drawer-phone", PHONE.viewport);
+    await page.selectOption("[name=till-key]", "suwon-door");
+    await waitForText(page, "#drawer td[data-method=card]", "₩27,000");
+    const file = /** @type {any[]} */ (await downloadList(page, "csv", "#till"));
+    assert.equal(
+      file.reduce((sum, row) => sum + (row.card_taken ?? 0) - (row.card_paid_out ?? 0), 0),
+      books.card + 27_000,
+    );
+    const due = await rowsOf(week, "refunds", "&state=due");
+    assert.deepEqual(
+      due.map((/** @type {any} */ { booking }) => booking),
+      [online.booking],
+      "only the shop's refund is left",
+    );
 
-  await goToScreen(page, "lists");
-  await page.waitForSelector("#lists tbody tr");
-  const listed = await page.locator("#lists tbody td:nth-child(3)").allTextContents();
-  const seats = listed.flatMap((text) => /Floor ([A-Z]\d)/.exec(text)?.[1] ?? []);
-  assert.deepEqual(seats.slice(2), ["G5", "C5"], "the oldest valid bookings come last");
-  await closeContexts(context);
-});
+    await goToScreen(page, "lists");
+    await page.waitForSelector("#lists tbody tr");
+    const listed = await page.locator("#lists tbody td:nth-child(3)").allTextContents();
+    const seats = listed.flatMap((text) => /Floor ([A-Z]\d)/.exec(text)?.[1] ?? []);
+    assert.deepEqual(seats.slice(2), ["G5", "C5"], "the oldest valid bookings come last");
+    await closeContexts(context);
+  },
+);

@@ -8,6 +8,7 @@ import { test } from "node:test";
 import {
   DESKTOP,
   NEXT_YEAR,
+  SLOW_TRIAL,
   applySchedule,
   assertAccessibleFullPage,
   closeContexts,
@@ -338,7 +339,7 @@ test("a browser without stored bands imports them from a table, and a repeated w
   await closeContexts(context);
 });
 
-test("5,000 showings can be imported, edited and published, and a 5,001st is refused", async () => {
+test("5,000 showings can be imported, edited and published, and a 5,001st is refused", SLOW_TRIAL, async () => {
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { screen: "new-opening" });
   await startDraft(page, "chain");

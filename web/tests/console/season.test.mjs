@@ -7,6 +7,7 @@ import {
   DESKTOP,
   NEXT_YEAR,
   PHONE,
+  SLOW_TRIAL,
   Service,
   applySchedule,
   assertAccessible,
@@ -130,77 +131,81 @@ async function sellForCash(page, seat, price) {
 
 const waitForTill = (page, day, amounts) => waitForText(page, `#till tr[data-day="${day}"]`, amounts);
 
-test("two overlapping weeks share prices, a broken seat, a door and a till, and sell no seat twice", async (t) => {
-  const browser = await launchBrowser();
-  t.after(() => browser.close());
-  const { service, signIn } = await startDay(t, browser, CHANGEOVER);
-  const page = await signIn(DESKTOP, { screen: "new-opening" });
-  await publishFirstWeek(page);
-  const inWeek1 = await sellForCash(page, "A1", "₩14,000");
-  const returned = await sellForCash(page, "A2", "₩14,000");
+test(
+  "two overlapping weeks share prices, a broken seat, a door and a till, and sell no seat twice",
+  SLOW_TRIAL,
+  async (t) => {
+    const browser = await launchBrowser();
+    t.after(() => browser.close());
+    const { service, signIn } = await startDay(t, browser, CHANGEOVER);
+    const page = await signIn(DESKTOP, { screen: "new-opening" });
+    await publishFirstWeek(page);
+    const inWeek1 = await sellForCash(page, "A1", "₩14,000");
+    const returned = await sellForCash(page, "A2", "₩14,000");
 
-  await submitField(page, "[name=seats]", "B3");
-  await page.click("[name=block-future]");
-  await page.fill("dialog [name=reason]", "broken");
-  await confirmDialog(page);
-  await waitForText(page, "#answer", "Blocked B3");
-  for (const hall of ["Hall 1", "Hall 2"]) await raisePrice(page, hall);
+    await submitField(page, "[name=seats]", "B3");
+    await page.click("[name=block-future]");
+    await page.fill("dialog [name=reason]", "broken");
+    await confirmDialog(page);
+    await waitForText(page, "#answer", "Blocked B3");
+    for (const hall of ["Hall 1", "Hall 2"]) await raisePrice(page, hall);
 
-  await publishNextWeek(page);
-  const { showings } = await pollOpening(service, "week-2", "/showings");
-  assert.deepEqual(
-    showings.map(({ title, hall }) => `${title}, ${hall}`),
-    ["Night Ferry, Hall 2", "Night Ferry, Hall 1"],
-  );
-  const sales = await pollOpening(service, "week-2", "/sales");
-  assert.deepEqual(
-    sales.showings.map(({ blocked }) => blocked),
-    [0, 1],
-  );
-  await sellForCash(page, "A1", "₩15,000");
-  const inWeek2 = await joinAndBook(service, "week-2", ["B3"], { showing: showings[0].showing });
+    await publishNextWeek(page);
+    const { showings } = await pollOpening(service, "week-2", "/showings");
+    assert.deepEqual(
+      showings.map(({ title, hall }) => `${title}, ${hall}`),
+      ["Night Ferry, Hall 2", "Night Ferry, Hall 1"],
+    );
+    const sales = await pollOpening(service, "week-2", "/sales");
+    assert.deepEqual(
+      sales.showings.map(({ blocked }) => blocked),
+      [0, 1],
+    );
+    await sellForCash(page, "A1", "₩15,000");
+    const inWeek2 = await joinAndBook(service, "week-2", ["B3"], { showing: showings[0].showing });
 
-  const door = await signIn(PHONE, {}, await createApiKey(service, "lobby", "door"));
-  await door.waitForURL(/opening=week-1/);
-  await door.click("[href*=entrance]");
-  await waitForText(door, ".in", "0 of 4");
-  assert.equal(await scanAtDoor(door, inWeek1), "admitted");
-  await waitForText(door, ".destination", "Hall 1 19:00, Winter Train");
-  await door.route("**/v1/**", (route) => route.abort());
-  assert.equal(await scanAtDoor(door, inWeek2.reference), "unpaid");
-  await door.click("[name=pay]");
-  await waitForText(door, ".result", /^Admit 1Hall 2 19:20.*₩15,000 paid/);
-  await door.setViewportSize(DESKTOP.viewport);
-  await assertAccessible(door, "entrance-offline-desktop");
-  await door.unroute("**/v1/**");
-  await pollOpening(
-    service,
-    "week-2",
-    `/bookings/${inWeek2.booking}`,
-    ({ check_ins: entries = [] }) => entries.length === 1,
-  );
-  await goToScreen(page, "report");
-  await waitForTill(page, CHANGEOVER, /₩58,000 ₩0 ₩58,000/);
-  await closeContexts(page.context(), door.context());
-  const deskKey = await createApiKey(service, "desk", "box-office");
-  await service.stop();
+    const door = await signIn(PHONE, {}, await createApiKey(service, "lobby", "door"));
+    await door.waitForURL(/opening=week-1/);
+    await door.click("[href*=entrance]");
+    await waitForText(door, ".in", "0 of 4");
+    assert.equal(await scanAtDoor(door, inWeek1), "admitted");
+    await waitForText(door, ".destination", "Hall 1 19:00, Winter Train");
+    await door.route("**/v1/**", (route) => route.abort());
+    assert.equal(await scanAtDoor(door, inWeek2.reference), "unpaid");
+    await door.click("[name=pay]");
+    await waitForText(door, ".result", /^Admit 1Hall 2 19:20.*₩15,000 paid/);
+    await door.setViewportSize(DESKTOP.viewport);
+    await assertAccessible(door, "entrance-offline-desktop");
+    await door.unroute("**/v1/**");
+    await pollOpening(
+      service,
+      "week-2",
+      `/bookings/${inWeek2.booking}`,
+      ({ check_ins: entries = [] }) => entries.length === 1,
+    );
+    await goToScreen(page, "report");
+    await waitForTill(page, CHANGEOVER, /₩58,000 ₩0 ₩58,000/);
+    await closeContexts(page.context(), door.context());
+    const deskKey = await createApiKey(service, "desk", "box-office");
+    await service.stop();
 
-  const nextDay = await startDay(t, browser, NEXT_DAY);
-  const desk = await nextDay.signIn(DESKTOP, {}, deskKey);
-  await desk.waitForURL(/opening=week-2/);
-  await sellForCash(desk, "A1", "₩15,000");
-  await goToScreen(desk, "find");
-  await submitField(desk, "#wanted", returned);
-  await desk.click("#find [name=cancel]");
-  await confirmDialog(desk);
-  await desk.click("dialog [name=cash]");
-  await waitForText(desk, ".answer h2", "₩14,000 was refunded");
-  await goToScreen(desk, "report");
-  await waitForTill(desk, NEXT_DAY, /₩15,000 ₩14,000 ₩1,000/);
-  await waitForTill(desk, CHANGEOVER, /₩58,000 ₩0 ₩58,000/);
-  await closeContexts(desk.context());
+    const nextDay = await startDay(t, browser, NEXT_DAY);
+    const desk = await nextDay.signIn(DESKTOP, {}, deskKey);
+    await desk.waitForURL(/opening=week-2/);
+    await sellForCash(desk, "A1", "₩15,000");
+    await goToScreen(desk, "find");
+    await submitField(desk, "#wanted", returned);
+    await desk.click("#find [name=cancel]");
+    await confirmDialog(desk);
+    await desk.click("dialog [name=cash]");
+    await waitForText(desk, ".answer h2", "₩14,000 was refunded");
+    await goToScreen(desk, "report");
+    await waitForTill(desk, NEXT_DAY, /₩15,000 ₩14,000 ₩1,000/);
+    await waitForTill(desk, CHANGEOVER, /₩58,000 ₩0 ₩58,000/);
+    await closeContexts(desk.context());
 
-  const audit = await runUsher(["audit", "check", "--log", dataDir]);
-  assert.equal(audit.code, 0, audit.stderr);
-  assert.doesNotMatch(audit.stdout + audit.stderr, /warning/i, "no hall may be on sale twice at one time");
-});
+    const audit = await runUsher(["audit", "check", "--log", dataDir]);
+    assert.equal(audit.code, 0, audit.stderr);
+    assert.doesNotMatch(audit.stdout + audit.stderr, /warning/i, "no hall may be on sale twice at one time");
+  },
+);

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import {
   DESKTOP,
   NEXT_YEAR,
+  SLOW_TRIAL,
   applySchedule,
   assertAccessibleFullPage,
   closeContexts,
@@ -172,7 +173,7 @@ test("a hall that no matching opening has, or that two have, is named and stays 
   await closeContexts(context);
 });
 
-test(`a draft with the halls of ${CHAIN_SIZE} venues is published`, async () => {
+test(`a draft with the halls of ${CHAIN_SIZE} venues is published`, SLOW_TRIAL, async () => {
   const venues = Array.from({ length: CHAIN_SIZE }, (_, at) => `Cinema ${at + 1}`);
   for (const [at, venue] of venues.entries())
     await publishWeek(`c${at + 1}-w12`, venue, { rowCount: 16, blocked: { [`A${(at % 20) + 1}`]: "pillar" } });

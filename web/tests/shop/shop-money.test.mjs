@@ -10,6 +10,7 @@ import { Database } from "../../../examples/shop/database.mjs";
 import {
   MERCHANT_KEY,
   OPERATOR_KEY,
+  SLOW_TRIAL,
   eventually,
   inHours,
   newCredentials,
@@ -409,50 +410,58 @@ const waitUntilSettled = (opening, charged, booked) =>
     return new Set(refunds.map((/** @type {any} */ { refund }) => refund));
   });
 
-test(`charges equal bookings plus refunds despite crashes and duplicate messages (SEED=${SEED})`, async () => {
-  const random = seededRandomFor("faults");
-  const faults = FAULTS.map((fault) => ({ fault, rank: random(2 ** 32) }))
-    .toSorted((a, b) => a.rank - b.rank)
-    .map(({ fault }) => fault);
-  const [initialTotals, lossyRound] = [providerTotals(), random(3)];
-  let [charged, booked] = [0, 0];
-  for (const round of [0, 1, 2]) {
-    const opening = `round-${round}`;
-    await scheduleOpening(opening, Object.keys(SCENARIOS));
-    const webhooks = recordWebhooks(round === lossyRound);
-    const pendingFaults = injectFaults(faults.slice(4 * round, 4 * round + 4), random);
-    const results = await Promise.all(
-      Object.entries(SCENARIOS).map(async ([name, scenario]) =>
-        scenario(await new Customer(opening, name).holdSeats()),
-      ),
-    );
-    const [roundCharged, roundBooked] = [0, 1].map((column) => sum(results.map((result) => result[column])));
-    const refunds = await waitUntilSettled(opening, roundCharged, roundBooked);
-    assert.deepEqual([...pendingFaults], [], "every planned fault must have been injected");
+test(
+  `charges equal bookings plus refunds despite crashes and duplicate messages (SEED=${SEED})`,
+  SLOW_TRIAL,
+  async () => {
+    const random = seededRandomFor("faults");
+    const faults = FAULTS.map((fault) => ({ fault, rank: random(2 ** 32) }))
+      .toSorted((a, b) => a.rank - b.rank)
+      .map(({ fault }) => fault);
+    const [initialTotals, lossyRound] = [providerTotals(), random(3)];
+    let [charged, booked] = [0, 0];
+    for (const round of [0, 1, 2]) {
+      const opening = `round-${round}`;
+      await scheduleOpening(opening, Object.keys(SCENARIOS));
+      const webhooks = recordWebhooks(round === lossyRound);
+      const pendingFaults = injectFaults(faults.slice(4 * round, 4 * round + 4), random);
+      const results = await Promise.all(
+        Object.entries(SCENARIOS).map(async ([name, scenario]) =>
+          scenario(await new Customer(opening, name).holdSeats()),
+        ),
+      );
+      const [roundCharged, roundBooked] = [0, 1].map((column) => sum(results.map((result) => result[column])));
+      const refunds = await waitUntilSettled(opening, roundCharged, roundBooked);
+      assert.deepEqual([...pendingFaults], [], "every planned fault must have been injected");
 
-    const dataOf = (/** @type {Call} */ { body }) => JSON.parse(String(body)).data;
-    // Filter by opening, because webhooks for an earlier test round's opening may be retried after a process is killed.
-    const announcedRefunds = () =>
-      webhooks
-        .map(dataOf)
-        .filter((data) => data.opening === opening && data.refund)
-        .map((data) => data.refund);
-    await eventually(async () => assert.deepEqual(new Set(announcedRefunds()), refunds));
-    await Promise.all(
-      webhooks
-        .filter((webhook) => dataOf(webhook).refund)
-        .toReversed()
-        .map(redeliverWebhook),
-    );
-    for (const { reference } of await ordersOf(opening)) await callShop("/provider", { reference });
-    await waitUntilSettled(opening, roundCharged, roundBooked);
+      const dataOf = (/** @type {Call} */ { body }) => JSON.parse(String(body)).data;
+      // Filter by opening, because webhooks for an earlier test round's opening may be retried after a process is killed.
+      const announcedRefunds = () =>
+        webhooks
+          .map(dataOf)
+          .filter((data) => data.opening === opening && data.refund)
+          .map((data) => data.refund);
+      await eventually(async () => assert.deepEqual(new Set(announcedRefunds()), refunds));
+      await Promise.all(
+        webhooks
+          .filter((webhook) => dataOf(webhook).refund)
+          .toReversed()
+          .map(redeliverWebhook),
+      );
+      for (const { reference } of await ordersOf(opening)) await callShop("/provider", { reference });
+      await waitUntilSettled(opening, roundCharged, roundBooked);
 
-    [charged, booked] = [charged + roundCharged, booked + roundBooked];
-    const { taken, refunded } = providerTotals();
-    assert.equal(taken - initialTotals.taken, charged, "no buyer may be charged twice");
-    assert.equal(taken - initialTotals.taken, booked + refunded - initialTotals.refunded, "taken = booked + refunded");
-  }
-});
+      [charged, booked] = [charged + roundCharged, booked + roundBooked];
+      const { taken, refunded } = providerTotals();
+      assert.equal(taken - initialTotals.taken, charged, "no buyer may be charged twice");
+      assert.equal(
+        taken - initialTotals.taken,
+        booked + refunded - initialTotals.refunded,
+        "taken = booked + refunded",
+      );
+    }
+  },
+);
 
 test("invalid requests, a free order and a refund that staff took over cause no charge or refund", async () => {
   const opening = "no-money";

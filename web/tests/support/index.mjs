@@ -28,4 +28,5 @@ export * from "./http.mjs";
 export * from "./processes.mjs";
 export * from "./random.mjs";
 export * from "./schedules.mjs";
+export * from "./trials.mjs";
 export * from "./wait.mjs";

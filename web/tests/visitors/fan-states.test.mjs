@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { before, test } from "node:test";
 import {
+  SLOW_TRIAL,
   assertAccessible,
   inHours,
   newContext,
@@ -326,7 +327,7 @@ function applyExpectedChanges(expected, cells) {
 }
 
 for (const [scenario, rounds] of Object.entries(SCENARIOS)) {
-  test(`every fan's page shows the correct state during ${scenario}`, async () => {
+  test(`every fan's page shows the correct state during ${scenario}`, SLOW_TRIAL, async () => {
     const sale = await createSale(service);
     /** @type {Record<string, Expected>} */
     const expected = Object.fromEntries(
