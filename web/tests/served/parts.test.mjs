@@ -105,14 +105,14 @@ test("the seat window loads in the lobby, so that the turn needs no file", async
 });
 
 test("the seat window loads at once near the front, and before the join if there is no queue", async (t) => {
-  const opening = await openSale({ policy: { capacity: 1 } });
   const first = await startVisitor(t);
   await disableLongTimers(first.context, 1_500);
-  await first.open(opening);
+  await first.open(await openSale({ policy: { capacity: 1 } }));
   await waitUntil("the seat window is requested without a join", () => first.site.count(SEAT_WINDOW) > 0);
 
+  // In the first sale, the second page's event stream could begin with the status from before this join.
+  const opening = await openSale({ policy: { capacity: 1 } });
   await joinQueue(service, opening);
-  // The page reads the status, which is cached and so shows a turn later than the queue ticket does.
   await pollOpening(service, opening, "", ({ admitted }) => admitted === 1);
   const second = await startVisitor(t);
   await disableLongTimers(second.context, 1_500);
