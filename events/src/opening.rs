@@ -56,7 +56,7 @@ pub struct OpeningScheduled {
     /// What staff state about the halls from the start.
     #[serde(default, skip_serializing_if = "HallFacts::is_empty")]
     pub halls: Box<HallFacts>,
-    /// Whether the opening is a load test. Read it with [`Self::is_rehearsal`], because it may be implied.
+    /// Whether the opening is a load test. If absent, the title or the id decides, so use [`Self::is_rehearsal`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rehearsal: Option<bool>,
 }

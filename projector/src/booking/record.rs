@@ -109,7 +109,7 @@ pub enum BookingEdit {
 }
 
 impl BookingView {
-    /// The method, unless a part of the payment is an exchange's credit, which may have been paid in another way.
+    /// How the whole booking was paid. `None` if it used credit from an exchanged booking, which may have had another method.
     pub(super) fn method_of_whole_payment(&self) -> Option<PaymentMethod> {
         self.method.filter(|_| self.exchanged_from.as_ref().is_none_or(|old| old.credit.is_none()))
     }

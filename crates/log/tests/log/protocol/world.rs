@@ -85,7 +85,7 @@ impl Reader {
 /// Limits that keep the state space finite.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Bounds {
-    /// The maximum takeovers across all nodes.
+    /// How often the partition may get a new writer, counted over all nodes.
     pub(crate) max_takeovers: u64,
     /// The maximum records per tenure, excluding its takeover.
     pub(crate) max_records: u64,

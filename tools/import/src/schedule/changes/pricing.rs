@@ -197,7 +197,7 @@ impl Comparison<'_> {
         Ok(Priced { band_amounts, concern, ..Priced::default() })
     }
 
-    /// Reports a showing that would have seats without a price. The console's draft gets its prices later.
+    /// Reports a showing that would have seats without a price. Skips the console's draft, which is priced in a later step.
     pub(super) fn check_priced(&mut self, showing: &ScheduledShowing, row: &Placed<'_>) {
         let Some(hall) = self.halls.with_plan(&showing.plan).filter(|_| !self.programme.draft) else {
             return;

@@ -15,7 +15,7 @@ use crate::sheet::is_hangul;
 
 /// Longer values are descriptions, and not the names of halls, venues, bands or formats.
 const MAX_LABEL_CHARS: usize = 40;
-/// Under a heading with one of these words, numbers can name films.
+/// A column of numbers can hold film titles, such as "1917", only if its heading has one of these words.
 const FILM_WORDS: &str = "film movie title 영화";
 /// Any text can be a region or a detail of a film, so these roles are offered only under a heading with such a word.
 const CODE_WORDS: &str = "code id no number key imdb tmdb eidr isan 코드";
