@@ -225,7 +225,7 @@ impl<'a> LogFollower<'a> {
     }
 }
 
-/// Validates new records until an unrecoverable error occurs.
+/// Follows the log and audits each new record, until an unrecoverable error occurs.
 async fn watch(
     follower: &mut LogFollower<'_>,
     publishing: &mut Option<PublishSchedule>,

@@ -57,7 +57,7 @@ pub(super) struct OpenPage {
     urls: Arc<PageUrls>,
     /// Whether a shop confirms the booking, and not the page itself.
     has_shop: bool,
-    /// The requests that are due before anything else.
+    /// Requests that the page has queued. They are sent in order, before any poll.
     steps: VecDeque<NextAction>,
     timers: [PollTimer; Poll::ALL.len()],
     /// The showing whose seats the page follows.

@@ -7,7 +7,7 @@ use usher_events::time::Timestamp;
 
 use super::{RandomSale, SHOWING_IDS, krw};
 
-/// The showing that the sale adds later. It states no prices, so it gets the hall's standard.
+/// The showing that is added during the sale. It states no prices, so it gets the hall's standard prices.
 pub(super) const ADDED_SHOWING: &str = "added";
 
 /// The start of one of the hall's slots, which do not overlap.
