@@ -1,11 +1,12 @@
-//! Writes continue when the leader of three Kafka brokers is killed.
+//! One of three Kafka brokers is killed.
 
 use std::time::{Duration, Instant};
 
 use rdkafka::consumer::{BaseConsumer, Consumer};
 use usher_events::ids::OpeningId;
+use usher_log::kafka::{KafkaConfig, check_topic};
 use usher_log::partition::partition_of;
-use usher_testing::{Stack, Visitor};
+use usher_testing::{Stack, Visitor, succeeds, until};
 
 use crate::support::crowd::VisitorLoad;
 use crate::support::machine;
@@ -24,6 +25,32 @@ fn partition_leader(deployment: &Deployment, opening: &str) -> i32 {
         .find(|found| found.id().cast_unsigned() == partition)
         .expect("the topic's metadata must list the partition")
         .leader()
+}
+
+#[tokio::test]
+#[ignore = "trial: needs three brokers"]
+async fn a_topic_that_is_created_while_one_of_three_brokers_is_down_has_three_replicas() {
+    let _permit = machine::heavy_permit().await;
+    let stack = Stack::three_brokers();
+    let deployment = Deployment::on_servers(&stack.addresses()).await;
+    stack.call(&["kill-broker", "3"]);
+    for address in deployment.brokers.split(',').take(2) {
+        let client: BaseConsumer =
+            rdkafka::ClientConfig::new().set("bootstrap.servers", address).create().unwrap();
+        let broker_count =
+            || client.fetch_metadata(None, Duration::from_secs(10)).map(|it| it.brokers().len());
+        until("Kafka to notice the lost broker", async || broker_count() == Ok(2)).await;
+    }
+
+    succeeds(&["migrate"], &deployment.environment).await;
+
+    let config = KafkaConfig {
+        topic: deployment.topic.clone(),
+        partitions: PARTITIONS,
+        ..KafkaConfig::new(&deployment.brokers)
+    };
+    let topic = check_topic(&config).await.unwrap();
+    assert_eq!((topic.replicas, topic.min_insync_replicas), (3, 2));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

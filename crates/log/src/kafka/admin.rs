@@ -20,6 +20,8 @@ use super::topic::{
 };
 use super::{KafkaConfig, KafkaConfigError, MIN_MESSAGE_BYTES};
 
+/// The replication factor of a new topic, unless another is configured or the cluster has fewer brokers.
+const DEFAULT_REPLICAS: u32 = 3;
 /// The timeout for one broker response.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 /// The timeout of one metadata attempt. Between attempts, the client checks for a known cause of failure.
@@ -106,9 +108,8 @@ fn describe_fatal_problems(faults: &[TopicProblem]) -> String {
 /// existing topic.
 pub async fn ensure_topics(config: &KafkaConfig) -> Result<TopicInfo, TopicAdminError> {
     let admin = TopicClient::connect(config)?;
-    let replicas = admin.replicas_for_new_topics().await?;
-    admin.create_if_missing(&config.topic, config.partitions, replicas).await?;
-    admin.create_if_missing(&config.dead_letter_topic, 1, replicas).await?;
+    admin.create_if_missing(&config.topic, config.partitions).await?;
+    admin.create_if_missing(&config.dead_letter_topic, 1).await?;
     let begun = Instant::now();
     loop {
         match admin.check().await {
@@ -200,23 +201,35 @@ impl TopicClient {
         TopicAdminError::Unreachable(self.broker_health.explain_error(error))
     }
 
-    pub(super) async fn replicas_for_new_topics(&self) -> Result<u32, TopicAdminError> {
-        let brokers = self.layout(&self.config.topic).await?.broker_count;
-        Ok(self.config.replicas.unwrap_or_else(|| brokers.clamp(1, 3)))
-    }
-
-    /// Creates a missing topic with the best settings that the brokers accept.
+    /// Creates a missing topic with the most replicas and the best settings that the brokers accept.
     pub(super) async fn create_if_missing(
         &self,
         topic: &str,
         partitions: u32,
-        replicas: u32,
     ) -> Result<(), TopicAdminError> {
         // Check first, so that an existing topic needs no create permission.
-        if self.layout(topic).await?.partitions > 0 {
+        let layout = self.layout(topic).await?;
+        if layout.partitions > 0 {
             return self.await_leaders(topic).await;
         }
 
+        // The metadata omits brokers that are down, but the controller counts them when it places replicas.
+        let fewest = self.config.replicas.unwrap_or(layout.broker_count.clamp(1, DEFAULT_REPLICAS));
+        let most = self.config.replicas.unwrap_or(DEFAULT_REPLICAS);
+        for replicas in (fewest..=most).rev() {
+            if self.try_create(topic, partitions, replicas).await? {
+                return self.await_leaders(topic).await;
+            }
+        }
+
+        let reason = format!(
+            "the brokers refuse a replication factor of {fewest}: start all of them, or change `kafka.replication`"
+        );
+        Err(TopicAdminError::NotMade { topic: topic.to_owned(), reason })
+    }
+
+    /// Creates a topic with the best settings that the brokers accept. Returns false if they refuse `replicas`.
+    async fn try_create(&self, topic: &str, partitions: u32, replicas: u32) -> Result<bool, TopicAdminError> {
         let count = |n: u32| i32::try_from(n).unwrap_or(i32::MAX);
         let not_made = |reason| TopicAdminError::NotMade { topic: topic.to_owned(), reason };
         let options = AdminOptions::new()
@@ -234,11 +247,12 @@ impl TopicClient {
                 match created.map_err(|error| self.unreachable_error(&error))?.into_iter().next() {
                     Some(Ok(_)) => info!(topic, partitions, replicas, max_message_bytes, "created the topic"),
                     Some(Err((_, RDKafkaErrorCode::TopicAlreadyExists))) => {}
+                    Some(Err((_, RDKafkaErrorCode::InvalidReplicationFactor))) => return Ok(false),
                     Some(Err((_, code))) if rejects_settings(code) => continue,
                     Some(Err((_, code))) => return Err(not_made(code.to_string())),
                     None => return Err(no_response_error()),
                 }
-                return self.await_leaders(topic).await;
+                return Ok(true);
             }
         }
 

@@ -104,8 +104,7 @@ struct Clients {
 impl EventTopic {
     /// Creates `topic` with the partitions and settings of the log, unless it exists.
     pub async fn create_if_missing(log: &KafkaConfig, topic: &str) -> Result<(), TopicAdminError> {
-        let admin = TopicClient::connect(log)?;
-        admin.create_if_missing(topic, log.partitions, admin.replicas_for_new_topics().await?).await
+        TopicClient::connect(log)?.create_if_missing(topic, log.partitions).await
     }
 
     /// Checks the topic's settings and fences all earlier publishers. The brokers abort any transaction that an earlier
