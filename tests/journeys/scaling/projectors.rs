@@ -53,11 +53,24 @@ async fn assert_joins_are_projected(openings: &[ApiClient]) {
         let has_join = |view: &Value| view["position"].as_u64() >= Some(position) && view["behind"] == 0;
 
         until(&format!("all views to reach {as_of}"), async || {
-            let lag = doors.query("/views", OPERATOR_KEY).await.body;
-            lag["views"].as_object().unwrap().values().all(has_join).then_some(()).ok_or(lag)
+            let lag = doors.query("/views", OPERATOR_KEY).await;
+            assert!(matches!(lag.status, 200 | 503), "{lag:?}");
+
+            let views = lag.body["views"].as_object();
+            views.is_some_and(|views| views.values().all(has_join)).then_some(()).ok_or(lag)
         })
         .await;
     }
+}
+
+/// Asserts that only a server can make the projector unready, and not for long. When the machine stalls, a server's
+/// check times out, and readiness keeps that result until the next check, although the views have already resumed.
+async fn assert_ready_while_servers_respond(projector: &Process) {
+    let readiness = projector.readiness().await.unwrap();
+    let has_failed_check = ["kafka", "redis", "postgres"].iter().any(|it| readiness["parts"][it].is_string());
+    assert!(readiness["ready"] == true || has_failed_check, "{readiness}");
+
+    projector.ready().await;
 }
 
 #[tokio::test]
@@ -79,7 +92,7 @@ async fn projectors_divide_the_partitions_and_take_over_from_one_that_hangs_or_d
 
     other.signal("STOP");
     assert_joins_are_projected(&openings).await;
-    assert_eq!(roles.projector.readiness().await.unwrap()["ready"], true);
+    assert_ready_while_servers_respond(&roles.projector).await;
     other.signal("CONT");
     wait_for_partition_counts(&[&roles.projector, &other], &[2, 2]).await;
     assert_joins_are_projected(&openings).await;
