@@ -167,13 +167,19 @@ impl ApiClient {
         unreachable!()
     }
 
-    /// Sends one PATCH with a new idempotency key.
+    /// Sends a PATCH with a new idempotency key. After a 503, retries it with the same key.
     pub async fn patch(&self, path: &str, bearer: &str, body: Value) -> ApiResponse {
         let url = format!("{}/v1/openings/{}{path}", self.commands[0], self.opening);
-        let request = self.client.patch(url).bearer_auth(bearer).json(&body);
-        let response = request.header("Idempotency-Key", Uuid::new_v4().to_string()).send().await.unwrap();
-        let status = response.status().as_u16();
-        ApiResponse { status, retry_after: None, body: self.read_body(&Method::PATCH, response).await }
+        let key = Uuid::new_v4().to_string();
+
+        let attempt = async || {
+            let request = self.client.patch(&url).bearer_auth(bearer).json(&body);
+            let response = request.header("Idempotency-Key", &key).send().await.unwrap();
+            let status = response.status().as_u16();
+            let body = self.read_body(&Method::PATCH, response).await;
+            if status == 503 { Err(body) } else { Ok(ApiResponse { status, retry_after: None, body }) }
+        };
+        Wait::DEFAULT.every_ms(100).until(&format!("the outcome of PATCH {path}"), attempt).await
     }
 
     pub async fn query(&self, path: &str, bearer: &str) -> ApiResponse {
@@ -200,15 +206,11 @@ impl ApiClient {
         self.schedule_in(2, seats, capacity).await
     }
 
-    /// Ends the lobby. Retries after a 503.
+    /// Ends the lobby.
     pub async fn open_now(&self) {
         let body = json!({"opens_at": jiff::Timestamp::now().to_string()});
-        let opened = async || {
-            let response = self.patch("", OPERATOR_KEY, body.clone()).await;
-            assert!(matches!(response.status, 200 | 503), "{response:?}");
-            if response.status == 200 { Ok(()) } else { Err(response) }
-        };
-        Wait::DEFAULT.every_ms(100).until("the lobby to end", opened).await;
+        let response = self.patch("", OPERATOR_KEY, body).await;
+        assert_eq!(response.status, 200, "{response:?}");
     }
 
     /// Schedules an opening that opens in `seconds`. Its hall is named after it, so that no two openings overlap.

@@ -2,12 +2,12 @@
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
-use std::time::Duration;
 
 use usher_events::event::Event;
-use usher_log::Log;
 use usher_log::record::{Record, StoredRecord};
 use usher_log::tenure::{Cursor, Verdict};
+use usher_log::{Log, Partition, ReadError};
+use usher_testing::until;
 
 use crate::support::crowd::AcknowledgedCommand;
 
@@ -15,15 +15,26 @@ use crate::support::crowd::AcknowledgedCommand;
 pub(crate) async fn read_all(log: &dyn Log, partitions: u32) -> Vec<Vec<StoredRecord>> {
     let mut all = Vec::new();
     for partition in 0..partitions {
-        let end = log.end(partition).await.unwrap();
-        let (mut reader, mut records) = (log.read(partition, 0), Vec::new());
-        while (records.len() as u64) < end {
-            let next = tokio::time::timeout(Duration::from_secs(30), reader.next()).await;
-            records.extend(next.expect("timed out reading the log").unwrap());
-        }
-        all.push(records);
+        all.push(read_partition(log, partition).await);
     }
     all
+}
+
+/// Reads all records of `partition`. On a busy machine, Kafka can move its leader at any time.
+pub(crate) async fn read_partition(log: &dyn Log, partition: Partition) -> Vec<StoredRecord> {
+    let end = until("the log's end", async || panic_if_terminal(log.end(partition).await)).await;
+
+    let mut reader = log.read(partition, 0);
+    let mut records = Vec::new();
+    while (records.len() as u64) < end {
+        records
+            .extend(until("the log's next records", async || panic_if_terminal(reader.next().await)).await);
+    }
+    records
+}
+
+fn panic_if_terminal<T>(result: Result<T, ReadError>) -> Result<T, ReadError> {
+    result.inspect_err(|error| assert!(matches!(error, ReadError::Retryable(_)), "{error}"))
 }
 
 /// Returns the events in the log, skipping records that a fenced-off former writer appended.

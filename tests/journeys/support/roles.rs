@@ -3,7 +3,6 @@
 use reqwest::Method;
 use usher_events::event::Event;
 use usher_events::ids::OpeningId;
-use usher_log::Log;
 use usher_log::kafka::{KafkaConfig, KafkaLog};
 use usher_log::partition::partition_of;
 use usher_testing::{ApiClient, LONG_LOBBY_S, OPERATOR_KEY, Process, Visitor, binary, until};
@@ -66,14 +65,10 @@ impl RoleProcesses {
     /// Returns the index of the `command` instance that last took over the opening's partition.
     pub(crate) async fn owner_index(&self, opening: &str) -> usize {
         let partition = partition_of(&OpeningId::new(opening).unwrap(), self.partitions);
-        let end = self.log.end(partition).await.unwrap();
-        let (mut reader, mut offset, mut owner) = (self.log.read(partition, 0), 0, None);
-        while offset < end {
-            for stored in reader.next().await.unwrap() {
-                offset = stored.offset + 1;
-                if let Event::WriterClaimed(takeover) = &*stored.record.event().unwrap() {
-                    owner = self.commands.iter().position(|command| command.url() == takeover.address);
-                }
+        let mut owner = None;
+        for stored in log::read_partition(&self.log, partition).await {
+            if let Event::WriterClaimed(takeover) = &*stored.record.event().unwrap() {
+                owner = self.commands.iter().position(|command| command.url() == takeover.address);
             }
         }
         owner.expect("the partition must have an owner")

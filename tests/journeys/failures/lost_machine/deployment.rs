@@ -196,8 +196,11 @@ impl Cluster {
         let owner = self.roles.owner_index(opening).await;
         let victim = match machine {
             Machine::Leader => {
-                let partitions = brokers::partitions(any_broker, Some(&deployment.topic)).unwrap();
-                self.broker(partitions[PARTITION as usize].leader)
+                let leader = async || {
+                    let partitions = brokers::partitions(any_broker, Some(&deployment.topic)).ok()?;
+                    Some(partitions[PARTITION as usize].leader).filter(|leader| *leader != -1)
+                };
+                self.broker(until("the partition to have a leader", leader).await)
             }
             Machine::GroupCoordinator => coordinator(Coordinator::Group, "USHER_KAFKA__GROUP"),
             Machine::TransactionCoordinator => coordinator(Coordinator::Transaction, TOPIC_SETTING),
