@@ -223,7 +223,7 @@ impl TopicClient {
         }
 
         let reason = format!(
-            "the brokers refuse a replication factor of {fewest}: start all of them, or change `kafka.replication`"
+            "the cluster has too few brokers for {fewest} replicas: add brokers, or lower `kafka.replication`"
         );
         Err(TopicAdminError::NotMade { topic: topic.to_owned(), reason })
     }
