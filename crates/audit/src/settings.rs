@@ -77,7 +77,7 @@ pub(crate) trait Settings {
     }
 }
 
-/// Returns null for `false` and for an empty list, and otherwise the value.
+/// Replaces `false` and an empty list with null, so that every setting that is turned off has the same value.
 fn null_if_off(value: Value) -> Value {
     if value == false || value.as_array().is_some_and(Vec::is_empty) { Value::Null } else { value }
 }

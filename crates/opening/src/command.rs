@@ -210,7 +210,7 @@ pub enum Command {
         #[serde(skip)]
         joiner: Joiner,
     },
-    /// Joins the waitlist, which keeps the visitor present without heartbeats.
+    /// Joins the waitlist. A visitor on it is not marked as away when their page stops sending heartbeats.
     JoinWaitlist { ticket: Ticket },
     /// Declines an admission. The visitor keeps their number, and is skipped until other seats are free.
     Decline { ticket: Ticket },

@@ -38,7 +38,7 @@ impl ThrottledCheck {
         Self { is_pending: false, not_before: Instant::now() + wait }
     }
 
-    /// Returns when to wake up for this check, or `at` if it is not pending.
+    /// Returns the earliest time at which this check may run. If the check is not pending, returns `at`.
     fn wake_time(&self, at: Instant) -> Instant {
         if self.is_pending { self.not_before } else { at }
     }

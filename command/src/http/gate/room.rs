@@ -78,7 +78,8 @@ impl WaitingRoom {
         self.openings[self.current + 1..].iter().find(|member| accepts_joins(member))
     }
 
-    /// The current opening's free capacity, minus what its predecessor occupies or may still fill.
+    /// How many more visitors the current opening may admit. It shares its capacity with the previous opening, whose
+    /// visitors go first.
     pub(super) fn free_capacity(&self) -> u32 {
         let reserved = match self.predecessor().map(|previous| previous.load) {
             None => 0,

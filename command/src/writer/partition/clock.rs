@@ -54,7 +54,8 @@ impl<T> Partition<T> {
         false
     }
 
-    /// Starts a new tenure, which checks the new time and extends the deadlines that the step has skipped.
+    /// Handles a jump of the system clock by ending the current tenure. The next tenure checks the clock against the
+    /// log, and extends the deadlines that the jump has passed.
     pub(super) fn on_clock_step(&mut self, step_ms: i64, now: Timestamp, random: u64) {
         self.clock_check = ClockCheck::Pending;
         self.takeover_state.shift(step_ms);

@@ -166,7 +166,7 @@ impl HistoryGenerator {
     }
 
     fn submit(&mut self, actor: &Actor, command: &Command) -> bool {
-        // Half of the numbers are the same, so that references collide.
+        // Booking references are derived from this number. Use 0 for half of the commands, so that some collide.
         let random = if self.rng.random() { self.rng.random() } else { 0 };
         let inputs =
             WriterInputs { random, method: self.rng.random_bool(0.5).then_some(PaymentMethod::Cash) };

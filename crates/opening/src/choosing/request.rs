@@ -17,7 +17,7 @@ pub(super) enum SeatPool {
     All,
 }
 
-/// A search for `count` seats among the free ones.
+/// A request to find `seat_count` free seats.
 pub(super) struct SeatRequest<'a> {
     pub(super) free_seats: &'a FreeSeats<'a>,
     pub(super) seat_count: usize,

@@ -162,7 +162,7 @@ impl<'a> SkippedLines<'a> {
             && (cells::is_blank(venue) || self.programme.has_venue(venue))
     }
 
-    /// Returns whether `text` is a section's title, which only repeats a cell of the row below it.
+    /// Returns whether `text` is a section heading: it names the venue, hall, film or date of the `next` row.
     fn is_title_of(&self, text: &str, next: &Row) -> bool {
         let cell = |role| self.columns.cell(next, role);
         let day = |text: &str| cells::date_heading(text).map(|date| date.months_and_days());
